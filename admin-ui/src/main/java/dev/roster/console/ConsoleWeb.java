@@ -1,8 +1,8 @@
 package dev.roster.console;
 
-import dev.roster.console.layout.Languages;
 import dev.roster.console.gateway.ServerLink;
 import dev.roster.console.gateway.Trust;
+import dev.roster.console.layout.Languages;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.layout.Texts;
 import java.net.URI;

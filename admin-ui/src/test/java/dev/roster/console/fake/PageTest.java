@@ -7,7 +7,6 @@ import dev.roster.api.security.Role;
 import dev.roster.console.ConsoleConfiguration;
 import dev.roster.console.browser.Browser;
 import dev.roster.console.gateway.AccessToken;
-import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.Roster;
 import java.time.Duration;
 import java.time.Instant;

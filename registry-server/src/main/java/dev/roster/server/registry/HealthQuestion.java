@@ -1,7 +1,6 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.registry.Concern.Need;
-import dev.roster.server.registry.ServiceHealth.Spread;
 import java.util.Comparator;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.roster.server.config.delivery;
 
-import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.Adoption.Client;
+import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import java.util.ArrayList;
 import java.util.Comparator;
