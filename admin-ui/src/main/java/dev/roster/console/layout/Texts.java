@@ -9,7 +9,7 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 public final class Texts {
     /** Names of the files. No key is in two of them. */
     static final List<String> SUBJECTS = List.of("frame", "overview", "search", "services", "actions", "configs",
-            "changes", "namespaces", "coordination", "cluster", "audit", "access");
+            "editor", "changes", "namespaces", "coordination", "cluster", "audit", "access");
     static final String DIRECTORY = "dev/roster/console/texts/";
 
     private Texts() {}

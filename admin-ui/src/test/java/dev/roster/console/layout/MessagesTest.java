@@ -42,7 +42,7 @@ class MessagesTest {
             for (String key : messages.stringPropertyNames()) {
                 String text = messages.getProperty(key);
                 assertThat(text.strip()).as(key).isNotEmpty();
-                assertThat(new MessageFormat(text, Locale.ENGLISH).format(new Object[]{2, 3, 4})).as(key)
+                assertThat(new MessageFormat(text, Locale.ENGLISH).format(new Object[]{2, 3, 4, 5, 6, 7, 8})).as(key)
                         .doesNotContain("{", "}");
                 assertThat(text.replace("''", "")).as(key).doesNotContain("'");
             }
