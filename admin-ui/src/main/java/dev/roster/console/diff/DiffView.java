@@ -1,0 +1,27 @@
+package dev.roster.console.diff;
+
+/**
+ * A difference as the fragments of {@code console/configs/parts} show it.
+ *
+ * @param added how many lines were added
+ * @param removed how many lines were removed
+ * @param split whether the sides stand beside each other
+ * @param shown the rows
+ */
+public record DiffView(int added, int removed, boolean split, LineDiff.Shown shown) {
+    /** Compares two documents; one that does not exist is empty. */
+    public static DiffView between(String before, String after, boolean split) {
+        LineDiff diff = LineDiff.between(before, after);
+        return new DiffView(diff.added(), diff.removed(), split, split ? diff.sideBySide() : diff.unified());
+    }
+
+    /** Whether the documents are equal. */
+    public boolean empty() {
+        return added == 0 && removed == 0;
+    }
+
+    /** How many lines differ, if a line that replaces another one counts once. */
+    public int lines() {
+        return Math.max(added, removed);
+    }
+}
