@@ -1,321 +1,138 @@
 package dev.roster.system.console;
 
+import dev.roster.api.coordination.CoordinationSession;
+import dev.roster.api.security.Grant;
+import dev.roster.api.security.GrantsRequest;
+import dev.roster.api.security.GroupRequest;
+import dev.roster.api.security.IssuedToken;
+import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import dev.roster.client.RosterClientBuilder;
+import dev.roster.client.RosterException;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
- * A company to look at: 302 services in the namespace {@code production}, of which one was just deployed badly, configuration in
- * three namespaces, changes under way, and programs that wait for each other. Nothing of it runs: what programs would say is said
- * for them, for as long as {@link #speak} is called.
+ * A company to look at: 300 services in {@code production}, of which one was just deployed badly, configuration there and in
+ * {@code staging}, changes under way, and programs that wait for each other. None of these programs runs. This class reports,
+ * subscribes and keeps sessions for them until it is closed. Instances report their own checks, so the server calls no address.
  */
-public final class Company implements AutoCloseable {
-    /** Where most of it is. */
-    public static final String PRODUCTION = "production";
-    /** Of all users but the first admin. */
-    public static final String PASSWORD = "correct horse battery";
+final class Company implements AutoCloseable {
+    /** Asks for two approvals. */
+    static final String PRODUCTION = "production";
+    static final String STAGING = "staging";
+    /** The password of all users but {@code admin}. */
+    static final String PASSWORD = "correct horse battery";
+    /** Has the 128 characters that a name may have, and no place to break the line. */
+    static final String LONG_NAME = "settlementreconciliation".repeat(6).substring(0, 128);
 
-    private static final Duration DAY = Duration.ofDays(1);
-    private static final List<String> TEAMS = List.of("accounts", "billing", "cart", "catalog", "customers", "delivery",
-            "fraud", "identity", "invoices", "loyalty", "media", "partners", "payments", "prices", "returns", "reviews",
-            "search", "stock", "support", "tax", "vouchers", "warehouse");
-    private static final List<String> PARTS = List.of("admin", "api", "audit", "batch", "cache", "events", "export",
-            "gateway",
-            "import", "jobs", "mail", "reports", "sync", "worker");
-    private static final List<String> ZONES = List.of("eu-1a", "eu-1b", "eu-1c");
+    /** The server forgets a report after three minutes. */
+    private static final long REPORT_INTERVAL_SECONDS = 45;
+    private static final Map<String, String> ROLES = Map.of("orders-lead", "admin", "platform-oncall", "editor",
+            "payments-team", "editor", "checkout-team", "editor", "support", "reader", "cart-team", "none");
+    private static final Map<String, List<String>> SUBSCRIPTIONS = Map.of(
+            "checkout", List.of("orders", "cart-cache", "pricing", "payments", "mail-relay"),
+            "orders", List.of("payments", "catalog", "stock-api", "redis", "mail-relay"),
+            "catalog", List.of("search-sync", "pricing", "redis"),
+            "payments", List.of("fraud-api", "billing-export"),
+            "delivery", List.of("orders", "mail-relay"));
 
-    private final RosterClient client;
-    private final List<RosterClient> subscribers = new ArrayList<>();
     private final URI server;
-    private final Credentials admin;
+    private final Caller admin;
+    private final List<RosterClient> subscribers = new ArrayList<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
-    /** The company on a server. */
-    public Company(URI server, String adminPassword) {
+    Company(URI server, String adminPassword) {
         this.server = server;
-        this.admin = Credentials.user("admin", adminPassword);
-        this.client = RosterClient.builder().addresses(List.of(server)).credentials(admin).build();
+        this.admin = new Caller(client(Credentials.user("admin", adminPassword)).build());
     }
 
-    /** Fills a server: {@code Company ADDRESS PASSWORD}; goes on speaking for the programs until it is ended. */
-    public static void main(String[] arguments) {
-        try (Company company = new Company(URI.create(arguments[0]), arguments[1])) {
-            company.found();
-            System.out.println("The company is there.");
-            while (!Thread.currentThread().isInterrupted()) {
-                company.speak();
-                LockSupport.parkNanos(Duration.ofSeconds(10).toNanos());
-            }
+    /** Runs the company until the process is ended. Arguments: the server's address, and the file with the admin's password. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        try (Company company = new Company(URI.create(arguments[0]), Files.readString(Path.of(arguments[1])).strip())) {
+            company.start();
+            System.out.println("The company is there. Sign in as orders-lead with the password: " + PASSWORD);
+            Thread.currentThread().join();
         }
     }
 
-    /** Makes all of it, on an empty server. */
-    public void found() {
-        users();
-        for (int i = 0; i < 296; i++) {
-            String team = TEAMS.get(i / PARTS.size());
-            String name = team + "-" + PARTS.get(i % PARTS.size());
-            int size = 1 + (i * 7) % 9;
-            define(name, Map.of("owner", team + "-team"));
-            for (int n = 0; n < size; n++) {
-                register(name, n, (1 + i % 9) + "." + i % 5 + ".0", Map.of());
-            }
+    /** Fills the server unless it has the data already, and begins to act for the programs. */
+    void start() {
+        if (admin.client().configs().find("application").isEmpty()) {
+            createUsers();
+            CompanyServices.register(admin);
+            CompanyConfiguration.publish(admin);
         }
-        troubles();
-        configuration();
-        speak();
-        changes();
-        coordination();
+        if (admin.list("/sessions", CoordinationSession.class).isEmpty()) {
+            CompanyCoordination.claim(admin);
+        }
+        SUBSCRIPTIONS.forEach(this::subscribe);
+        report();
+        timer.scheduleWithFixedDelay(this::reportIfPossible, REPORT_INTERVAL_SECONDS, REPORT_INTERVAL_SECONDS,
+                TimeUnit.SECONDS);
     }
 
-    private void users() {
-        for (String[] user : new String[][]{{"orders-lead", "admin"}, {"payments-lead", "admin"}, {"mira", "editor"},
-                {"reader", "reader"}}) {
-            client.api()
-                    .tell(ApiCall.put("/users/{user}", user[0]).body(Map.of("role", user[1], "password", PASSWORD)));
-        }
+    /** Returns the user {@code admin} in production. */
+    Caller admin() {
+        return admin;
     }
 
-    /** What somebody has to look at. */
-    private void troubles() {
-        define("orders", Map.of("owner", "orders-team", "protectionThreshold", 0.5, "slowStart", "PT30S"));
-        for (int n = 0; n < 12; n++) {
-            boolean fresh = n >= 9;
-            register("orders", n, fresh ? "4.13.0" : "4.12.2",
-                    Map.of("checks", List.of(Map.of("id", "readiness", "ttl", "P1D",
-                            "status", "passing"))));
-            if (fresh) {
-                check("orders", n, "readiness", "critical",
-                        n == 11 ? "no answer within 5 s" : "503: connection pool exhausted");
-            }
-        }
-        override("orders", 4, Map.of("weight", 0.5, "reason", "ticket 4711"));
-        define("search-sync", Map.of("owner", "search-team", "protectionThreshold", 0.5));
-        for (int n = 0; n < 6; n++) {
-            register("search-sync", n, "2.8.1", n < 2 ? Map.of() : Map.of("status", "down"));
-        }
-        define("billing-export", Map.of("owner", "billing-team"));
-        register("billing-export", 7, "3.1.0",
-                Map.of("checks", List.of(Map.of("id", "self", "ttl", "P1D", "status", "passing"))));
-        for (int i = 0; i < 4; i++) {
-            check("billing-export", 7, "self", "critical", "queue is gone");
-            check("billing-export", 7, "self", "passing", "");
-        }
-        define("cart-cache", Map.of("owner", "cart-team"));
-        for (int n = 0; n < 4; n++) {
-            register("cart-cache", n, "7.2.4",
-                    Map.of("checks", List.of(Map.of("id", "disk", "ttl", "P1D", "status", "passing"))));
-            check("cart-cache", n, "disk", "warning", "91 % full");
-        }
-        define("mail-relay", Map.of("owner", "platform", "persistent", true));
-        define("pricing", Map.of("owner", "pricing-team"));
-        for (int n = 0; n < 6; n++) {
-            register("pricing", n, "5.0.3", Map.of("host", "10.20.4." + (12 + n)));
-        }
-        put("/maintenance/{host}", Map.of("reason", "new disk"), "10.20.4.17");
+    /** Says now what the programs say from time to time. */
+    void report() {
+        CompanyConfiguration.report(admin);
+        CompanyCoordination.keepAlive(admin);
     }
 
-    private void configuration() {
-        for (String namespace : List.of(PRODUCTION, "staging", "development")) {
-            boolean production = namespace.equals(PRODUCTION);
-            publish(namespace, "application", """
-                    # For all applications
-                    server:
-                      shutdown: graceful
-                    management:
-                      endpoints:
-                        web:
-                          exposure:
-                            include: health,info,prometheus
-                    spring:
-                      data:
-                        redis:
-                          host: redis-%s.internal
-                      datasource:
-                        username: app
-                        hikari:
-                          maximum-pool-size: 10
-                    """.formatted(production ? "1" : "test"));
-            publish(namespace, "application-eu",
-                    "region: eu\nspring:\n  datasource:\n    hikari:\n      maximum-pool-size: 15\n");
-            publish(namespace, "orders", orders(production ? 2 : 5, production ? 20 : 5));
-            publish(namespace, "orders-eu", "spring:\n  datasource:\n    hikari:\n      maximum-pool-size: 40\n");
-            publish(namespace, "payments", "payments:\n  bank:\n    url: https://bank.internal\n    timeout: 10s\n");
-            publish(namespace, "catalog",
-                    "catalog:\n  page-size: 100\nspring:\n  data:\n    redis:\n      host: redis-1.internal\n");
-            publish(namespace, "limits", "limits:\n  basket: 100\n");
-        }
-        for (int i = 0; i < 77; i++) {
-            publish(PRODUCTION, TEAMS.get(i % TEAMS.size()) + "-" + PARTS.get(i / TEAMS.size()),
-                    "team:\n  number: " + i + "\n");
-        }
-        again(PRODUCTION, "orders", 1, orders(3, 20), "retries against the bank");
-        again(PRODUCTION, "catalog", 1,
-                "catalog:\n  page-size: 500\nspring:\n  data:\n    redis:\n      host: redis-1.internal\n",
-                "bigger pages");
-    }
-
-    private static String orders(int retries, int pool) {
-        return """
-                # Where orders go
-                server:
-                  shutdown: graceful
-                spring:
-                  datasource:
-                    url: jdbc:postgresql://orders-db.internal/orders
-                    username: orders
-                    hikari:
-                      maximum-pool-size: %d
-                  data:
-                    redis:
-                      host: redis-1.internal
-                orders:
-                  checkout:
-                    timeout: 5s
-                    retries: %d
-                """.formatted(pool, retries);
-    }
-
-    /** Says what the programs would say of their configuration; it is forgotten when nobody repeats it. */
-    public void speak() {
-        for (int n = 0; n < 12; n++) {
-            Map<String, Object> item = n == 4
-                    ? Map.of("name", "orders", "fetchedVersion", 2, "appliedVersion", 1, "errors",
-                            List.of(Map.of("property", "orders.checkout.retries", "message",
-                                    "must be at most 2 while bulk mode is on")))
-                    : Map.of("name", "orders", "fetchedVersion", 2, "appliedVersion", 2);
-            report("orders-" + n, "orders",
-                    List.of(item, Map.of("name", "application", "fetchedVersion", 1, "appliedVersion", 1)));
-        }
-        for (int n = 0; n < 9; n++) {
-            report("catalog-api-" + n, "catalog", List.of(n < 2
-                    ? Map.of("name", "catalog", "fetchedVersion", 2, "appliedVersion", 1, "errors",
-                            List.of(Map.of("property", "catalog.page-size", "message", "must be at most 200")))
-                    : Map.of("name", "catalog", "fetchedVersion", 2, "appliedVersion", 2)));
+    private void reportIfPossible() {
+        try {
+            report();
+        } catch (RosterException e) {
+            System.out.println("The programs could not report, and will try again: " + e.getMessage());
         }
     }
 
-    private void changes() {
-        client.api()
-                .tell(ApiCall.post("/namespaces/{namespace}/configs/{item}/gray-releases", PRODUCTION, "payments")
-                        .replacing(1)
-                        .body(Map.of("format", "yaml", "content",
-                                "payments:\n  bank:\n    url: https://bank.internal\n    timeout: 20s\n",
-                                "comment", "longer time-out", "automatic", false, "steps",
-                                List.of(Map.of("percentage", 30, "bake", "PT10M"),
-                                        Map.of("percentage", 60, "bake", "PT10M")))));
-        changeSet("Longer time-outs for the sale", "limits", "limits:\n  basket: 200\n", "request_review");
-        changeSet("New bank endpoint", "application-eu", "region: eu\nbank: new\n", null);
-        put("/publish-rules", Map.of("reviewRequired", true, "approvals", 1));
+    private void createUsers() {
+        ROLES.forEach((user, role) -> admin.client().api()
+                .tell(ApiCall.put("/users/{user}", user).body(Map.of("role", role, "password", PASSWORD))));
+        admin.client().grants().putGroup("reviewers",
+                new GroupRequest(Role.READER, List.of("orders-lead", "checkout-team")));
+        admin.client().grants().putGrants(PRODUCTION, "user:cart-team", new GrantsRequest(
+                List.of(new Grant(Role.EDITOR, Grant.Kind.SERVICES, "cart*"),
+                        new Grant(Role.EDITOR, Grant.Kind.ITEMS, "cart*")),
+                null));
+        SUBSCRIPTIONS.keySet().forEach(name -> admin.put("/applications/" + name, Map.of("profiles", List.of("eu"))));
     }
 
-    private void changeSet(String title, String item, String content,
-            @org.jspecify.annotations.Nullable String action) {
-        Map<?, ?> made = client.as(() -> Credentials.user("mira", PASSWORD)).api()
-                .ask(ApiCall.post("/namespaces/{namespace}/change-sets", PRODUCTION).body(Map.of("title", title)),
-                        Map.class);
-        Object id = made.get("id");
-        Map<?, ?> saved = client.as(() -> Credentials.user("mira", PASSWORD)).api().ask(
-                ApiCall.put("/namespaces/{namespace}/change-sets/{changeSet}/drafts/{item}", PRODUCTION, id, item)
-                        .replacing(1)
-                        .body(Map.of("action", "publish", "baseVersion", 1, "format", "yaml", "content", content)),
-                Map.class);
-        if (action != null) {
-            client.as(() -> Credentials.user("mira", PASSWORD)).api()
-                    .tell(ApiCall.post("/namespaces/{namespace}/change-sets/{changeSet}/actions", PRODUCTION, id)
-                            .replacing(((Number) saved.get("number")).longValue()).body(Map.of("action", action)));
-        }
-    }
-
-    private void coordination() {
-        List<String> sessions = new ArrayList<>();
-        for (int n = 0; n < 5; n++) {
-            Map<?, ?> session = client.api().ask(ApiCall.post("/namespaces/{namespace}/sessions", PRODUCTION)
-                    .body(Map.of("ttl", "PT1H", "name", "reports-" + n)), Map.class);
-            sessions.add(String.valueOf(session.get("id")));
-            put("/locks/{name}/claims/{claim}", Map.of("session", sessions.get(n)), "nightly-report", "reports-" + n);
-            put("/elections/{name}/claims/{claim}", Map.of("session", sessions.get(n), "value", "10.0.0." + n),
-                    "scheduler",
-                    "reports-" + n);
-            put("/semaphores/{name}/claims/{claim}", Map.of("session", sessions.get(n), "limit", 3), "bank-connections",
-                    "reports-" + n);
-        }
-        put("/counters/{name}", Map.of("value", 4711), "invoice-number");
-        for (int n = 0; n < 20; n++) {
-            client.api().tell(ApiCall.post("/namespaces/{namespace}/queues/{name}/items", PRODUCTION, "mails")
-                    .body(Map.of("value", "mail " + n, "capacity", 100)));
-        }
-        put("/barriers/{name}/arrivals/{arrival}", Map.of("session", sessions.get(0), "parties", 3), "end-of-day",
-                "reports-0");
-    }
-
-    /** Has programs follow services by streams, which end with this object. */
-    public void subscribe(int programs) {
-        for (int n = 0; n < programs; n++) {
-            RosterClient program = RosterClient.builder().addresses(List.of(server)).credentials(admin)
-                    .namespace(PRODUCTION)
-                    .subscriber("checkout-" + n).build();
-            program.watch().service("orders", state -> {});
-            program.watch().service("mail-relay", state -> {});
+    private void subscribe(String application, List<String> services) {
+        IssuedToken token = admin.post("/applications/" + application + "/tokens",
+                Map.of("description", application + " in production"), IssuedToken.class);
+        for (int n = 0; n < 3; n++) {
+            RosterClient program = client(Credentials.token(token.secret())).subscriber(application + "-" + n).build();
             subscribers.add(program);
+            services.forEach(service -> program.watch().service(service, state -> {}));
         }
     }
 
-    private void register(String service, int number, String version, Map<String, Object> more) {
-        Map<String, Object> registration = new LinkedHashMap<>();
-        int address = Math.floorMod(service.hashCode(), 200);
-        registration.put("host", "10." + address + "." + number + ".7");
-        registration.put("port", 8080);
-        registration.put("ttl", DAY.toString());
-        registration.put("version", version);
-        registration.put("zone", ZONES.get(number % ZONES.size()));
-        registration.putAll(more);
-        put("/services/{service}/instances/{id}", registration, service, service + "-" + number);
-    }
-
-    private void define(String service, Map<String, Object> definition) {
-        put("/services/{service}/definition", definition, service);
-    }
-
-    private void override(String service, int number, Map<String, Object> override) {
-        put("/services/{service}/instances/{id}/override", override, service, service + "-" + number);
-    }
-
-    private void check(String service, int number, String check, String status, String output) {
-        put("/services/{service}/instances/{id}/checks/{check}", Map.of("status", status, "output", output), service,
-                service + "-" + number, check);
-    }
-
-    private void report(String program, String application, List<Map<String, Object>> items) {
-        put("/config-reports/{client}", Map.of("application", application, "healthy", true, "items", items), program);
-    }
-
-    private void publish(String namespace, String item, String content) {
-        again(namespace, item, 0, content, "first version");
-    }
-
-    private void again(String namespace, String item, long version, String content, String comment) {
-        client.api().tell(ApiCall.put("/namespaces/{namespace}/configs/{item}", namespace, item).replacing(version)
-                .body(Map.of("format", "yaml", "content", content, "comment", comment)));
-    }
-
-    /** Puts something in its place in {@link #PRODUCTION}. */
-    private void put(String path, Map<String, ?> body, Object... values) {
-        Object[] all = new Object[values.length + 1];
-        all[0] = PRODUCTION;
-        System.arraycopy(values, 0, all, 1, values.length);
-        client.api().tell(ApiCall.put("/namespaces/{namespace}" + path, all).body(body));
+    private RosterClientBuilder client(Credentials credentials) {
+        return RosterClient.builder().addresses(List.of(server)).credentials(credentials).namespace(PRODUCTION)
+                .requestTimeout(Duration.ofMinutes(1)).retryFor(Duration.ofMinutes(1));
     }
 
     @Override
     public void close() {
+        timer.shutdownNow();
         subscribers.forEach(RosterClient::close);
-        client.close();
+        admin.client().close();
     }
 }
