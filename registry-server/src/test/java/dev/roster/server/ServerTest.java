@@ -23,6 +23,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,7 +33,9 @@ import tools.jackson.databind.json.JsonMapper;
  * own, so that Spring starts it once. Requests go through a real connection. Tests use names of their own for whatever they
  * make, and don't expect to be alone.
  */
-@SpringBootTest(classes = RosterServer.class, webEnvironment = WebEnvironment.RANDOM_PORT, useMainMethod = UseMainMethod.ALWAYS)
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, useMainMethod = UseMainMethod.ALWAYS)
+// Named above, the class would count once for each level of inheritance, and each level would start a server of its own.
+@ContextConfiguration(classes = RosterServer.class)
 public abstract class ServerTest {
 
     /** Longest that a request may take: far beyond what a busy machine needs. */
