@@ -5749,6 +5749,7 @@ components:
         taken: {type: integer, format: int32, description: And not acknowledged}
         capacity: {type: integer, format: int32}
         revision: {type: integer, format: int64}
+        oldestOfferedAt: {type: string, format: date-time, description: 'When the oldest item was offered, taken or not; absent if there is none'}
     ArrivalRequest:
       type: object
       additionalProperties: false
@@ -5871,6 +5872,7 @@ components:
         limit: {type: integer, format: int32}
         held: {type: integer, format: int32}
         waiting: {type: integer, format: int32}
+        claims: {type: array, items: {$ref: '#/components/schemas/Claim'}, description: 'The first five claims, those that are held first; absent in answers of older members'}
     CoordinationSessionPage:
       type: object
       required: [revision, items]
@@ -6411,6 +6413,150 @@ components:
       properties:
         value: {type: string}
         count: {type: integer, format: int32}
+    SearchResult:
+      type: object
+      required: [revision, counts, services, instances, items, properties, searchedItems]
+      properties:
+        revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
+        counts: {type: array, items: {$ref: '#/components/schemas/HitCount'}, description: 'How many hits there are, those that are not listed included; by namespace, without those that have none'}
+        services: {type: array, items: {$ref: '#/components/schemas/ServiceHit'}, description: 'Whose name has the text; first those that are called so, then those that begin so'}
+        instances: {type: array, items: {$ref: '#/components/schemas/InstanceHit'}, description: 'Whose id or `host:port` has it, by namespace, service and id'}
+        items: {type: array, items: {$ref: '#/components/schemas/ConfigSummary'}, description: 'Whose name has it, ordered as services are'}
+        properties: {type: array, items: {$ref: '#/components/schemas/ConfigHit'}, description: 'Whose path or value has it, and lines of documents without properties; by namespace, item and line'}
+        searchedItems: {type: integer, format: int32, description: 'How many documents were read for this answer'}
+        nextCursor: {type: string, description: 'Leads to the properties of the documents that were not read yet, absent if all were'}
+    HitCount:
+      type: object
+      required: [namespace, services, instances, items, properties]
+      properties:
+        namespace: {type: string, description: 'The namespace'}
+        services: {type: integer, format: int32, description: 'How many services'}
+        instances: {type: integer, format: int32, description: 'How many instances'}
+        items: {type: integer, format: int32, description: 'How many items'}
+        properties: {type: integer, format: int32, description: 'How many properties and lines, in the documents that were read for this answer'}
+    ServiceHit:
+      type: object
+      required: [namespace, name, need, instances, healthy]
+      properties:
+        namespace: {type: string, description: 'Its namespace'}
+        name: {type: string, description: 'Its name'}
+        need: {$ref: '#/components/schemas/ServiceNeed'}
+        instances: {type: integer, format: int32, description: 'How many instances are registered'}
+        healthy: {type: integer, format: int32, description: 'How many of them take traffic'}
+        owner: {type: string, description: 'Who answers for it, absent if that was not said'}
+    InstanceHit:
+      type: object
+      required: [namespace, service, id, status, host, port]
+      properties:
+        namespace: {type: string, description: 'Its namespace'}
+        service: {type: string, description: 'Its service'}
+        id: {type: string, description: 'Its id'}
+        status: {$ref: '#/components/schemas/InstanceStatus'}
+        host: {type: string, description: 'Where it is called'}
+        port: {type: integer, format: int32, description: 'Its main port'}
+    Overview:
+      type: object
+      required: [namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance, owners]
+      properties:
+        namespace: {type: string, description: 'The namespace'}
+        revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
+        counts: {$ref: '#/components/schemas/OverviewCounts'}
+        services: {type: array, items: {$ref: '#/components/schemas/ServiceHealth'}, description: 'Those that need attention, the worst first'}
+        items: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Those that a client could not apply, the worst first'}
+        changeSets: {type: array, items: {$ref: '#/components/schemas/ChangeSet'}, description: 'Those that were not published at their time, then those that are in review, approved or scheduled'}
+        approvals: {type: integer, format: int32, description: 'How many approvals end a review in this namespace; 0 for callers who may read no items'}
+        grayReleases: {type: array, items: {$ref: '#/components/schemas/GrayRelease'}, description: 'Those that run or are paused, by item'}
+        locks: {type: array, items: {$ref: '#/components/schemas/ClaimSummary'}, description: 'Those that were claimed over 15 minutes ago by their holder while others wait, the oldest first'}
+        maintenance: {type: array, items: {$ref: '#/components/schemas/HostMaintenance'}, description: 'Hosts that are being worked on, by host'}
+        owners: {$ref: '#/components/schemas/ValueCounts'}
+    OverviewCounts:
+      type: object
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance]
+      properties:
+        services: {type: integer, format: int32, description: 'All services'}
+        servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
+        instances: {type: integer, format: int32, description: 'All instances'}
+        healthyInstances: {type: integer, format: int32, description: 'Instances that take traffic'}
+        items: {type: integer, format: int32, description: 'All items, to 20,000'}
+        failedItems: {type: integer, format: int32, description: 'Items that a client could not apply'}
+        failedChangeSets: {type: integer, format: int32, description: 'Change sets that were not published at their time'}
+        waitingChangeSets: {type: integer, format: int32, description: 'Other change sets that are in review, approved or scheduled'}
+        grayReleases: {type: integer, format: int32, description: 'Gray releases that run or are paused'}
+        longHeldLocks: {type: integer, format: int32, description: 'Locks that are held for long while others wait'}
+        emergencies: {type: integer, format: int32, description: 'Versions that were published without review and still wait for one'}
+        hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are being worked on, whichever owner was asked for'}
+    RecentChanges:
+      type: object
+      required: [revision, instancesSince, changes]
+      properties:
+        revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
+        instancesSince: {type: string, format: date-time, description: 'Since when the member that answers follows the changes of instances'}
+        changes: {type: array, items: {$ref: '#/components/schemas/RecentChange'}, description: 'The newest first'}
+    RecentChangeKind:
+      type: string
+      enum: [version, gray_release, change_set, maintenance, instances]
+    RecentChange:
+      type: object
+      required: [at, kind, name, number]
+      properties:
+        at: {type: string, format: date-time, description: 'When'}
+        kind: {$ref: '#/components/schemas/RecentChangeKind'}
+        name: {type: string, description: 'The item, the title of the change set, the host or the service'}
+        number: {type: integer, format: int64, description: 'The version, the id of the change set, or how many instances changed alike within a minute; 0 for a host'}
+        version: {$ref: '#/components/schemas/ConfigVersion'}
+        grayEvent: {$ref: '#/components/schemas/GrayEvent'}
+        changeSet: {$ref: '#/components/schemas/ChangeSetSummary'}
+        maintenance: {$ref: '#/components/schemas/HostMaintenance'}
+        instance: {$ref: '#/components/schemas/InstanceChange'}
+    InstanceChangeKind:
+      type: string
+      enum: [registered, status, weight, left]
+    InstanceChange:
+      type: object
+      required: [at, id, kind, status, source, weight, detail]
+      properties:
+        at: {type: string, format: date-time, description: 'When; of one that left, when the member that answers learned of it'}
+        id: {type: string, description: 'Id of the instance'}
+        kind: {$ref: '#/components/schemas/InstanceChangeKind'}
+        before: {$ref: '#/components/schemas/InstanceStatus'}
+        status: {$ref: '#/components/schemas/InstanceStatus'}
+        source: {$ref: '#/components/schemas/StatusSource'}
+        weight: {type: number, format: double, description: 'The weight that counts'}
+        version: {type: string, description: 'What it runs, absent if it does not say'}
+        check: {type: string, description: 'The check that it does not pass, absent if that is not the reason'}
+        detail: {type: string, description: 'What the check or the operator said, possibly empty'}
+        by: {type: string, description: 'The operator who has decided so, absent if nobody has'}
+    ServiceHistory:
+      type: object
+      required: [namespace, name, since, changes]
+      properties:
+        namespace: {type: string, description: 'Its namespace'}
+        name: {type: string, description: 'Its name'}
+        since: {type: string, format: date-time, description: 'No change after this time is missing'}
+        changes: {type: array, items: {$ref: '#/components/schemas/InstanceChange'}, description: 'The newest first, at most 100'}
+    ServiceDependencies:
+      type: object
+      required: [namespace, dependencies, complete, unheardMembers]
+      properties:
+        namespace: {type: string, description: 'The namespace'}
+        dependencies: {type: array, items: {$ref: '#/components/schemas/ServiceDependency'}, description: 'By service and follower'}
+        complete: {type: boolean, description: 'False if there are more than are listed'}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows services by them is not known'}
+    ServiceDependency:
+      type: object
+      required: [follower, registered, service, streams]
+      properties:
+        follower: {type: string, description: 'A service of the same namespace, or else the caller whose credentials the streams were begun with'}
+        registered: {type: boolean, description: 'Whether the follower is a service'}
+        service: {type: string, description: 'The service that is followed'}
+        streams: {type: integer, format: int32, description: 'By how many streams'}
+    SignOfLife:
+      type: object
+      required: [session, ttl, silentFor]
+      properties:
+        session: {type: string, description: 'Id of the session'}
+        ttl: {type: string, format: duration, description: 'How long it lives without being kept alive'}
+        silentFor: {type: string, format: duration, description: 'For how long it was not kept alive, at most `ttl`; a new leader counts from its election'}
     ServiceSummary:
       type: object
       required: [namespace, name, instances, healthy, protectionActive]
@@ -6618,6 +6764,7 @@ components:
         publishable: {type: boolean, description: Whether it would be taken}
         findings: {type: array, items: {$ref: '#/components/schemas/ConfigFinding'}}
         hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}}
+        comparison: {$ref: '#/components/schemas/ConfigComparison'}
     ConfigHint:
       type: object
       description: What Spring applications take otherwise than it looks; it can be published all the same
@@ -6718,6 +6865,9 @@ components:
         updatedAt: {type: string, format: date-time}
         drafts: {type: integer, format: int32, description: How many items are to be changed}
         publishAt: {type: string, format: date-time}
+        items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed; absent in answers of older members'}
+        approvals: {type: integer, format: int32, description: 'How many reviewers agree; absent in answers of older members'}
+        failure: {type: string, description: 'Why it was not published at its time, absent if that did not happen since it was changed'}
     ChangeSetSummaryPage:
       type: object
       required: [revision, items]

@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt when it was changed last
  * @param drafts how many items are to be changed
  * @param publishAt when it is published by itself, null if it is not
+ * @param items names of the items that it is to change or has changed; null in answers of older members
+ * @param approvals how many reviewers agree; null in answers of older members
+ * @param failure why it was not published at its time, null if that did not happen since it was changed
  */
 public record ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
-        String author, Instant updatedAt, int drafts, @Nullable Instant publishAt) {}
+        String author, Instant updatedAt, int drafts, @Nullable Instant publishAt, @Nullable List<String> items,
+        @Nullable Integer approvals, @Nullable String failure) {
+    public ChangeSetSummary {
+        items = items == null ? null : List.copyOf(items);
+    }
+
+    /** Makes one that tells neither items nor what became of its review. */
+    public ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
+            String author, Instant updatedAt, int drafts, @Nullable Instant publishAt) {
+        this(namespace, id, number, title, status, author, updatedAt, drafts, publishAt, null, null, null);
+    }
+}

@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is to be said of a document before it is published.
@@ -8,8 +9,11 @@ import java.util.List;
  * @param publishable whether it would be taken
  * @param findings what does not fit, by the schema of the item and by what its application says of its properties
  * @param hints what Spring applications take otherwise than it looks
+ * @param comparison the properties of the current version against those of the document, with secrets masked; null if they were
+ *     not compared
  */
-public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints) {
+public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
+        @Nullable ConfigComparison comparison) {
     public ConfigCheck {
         findings = List.copyOf(findings);
         hints = hints == null ? List.of() : List.copyOf(hints);
@@ -18,5 +22,10 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
     /** Makes one without hints. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings) {
         this(publishable, findings, List.of());
+    }
+
+    /** Makes one without a comparison. */
+    public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints) {
+        this(publishable, findings, hints, null);
     }
 }

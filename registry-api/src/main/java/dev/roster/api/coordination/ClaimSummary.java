@@ -1,5 +1,7 @@
 package dev.roster.api.coordination;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 /**
  * A lock, an election or a semaphore as a list shows it.
  *
@@ -8,5 +10,16 @@ package dev.roster.api.coordination;
  * @param limit how many permits there are in all, 1 for locks and elections
  * @param held how many are held
  * @param waiting how many claims wait
+ * @param claims the first five claims, those that are held first; null in answers of older members
  */
-public record ClaimSummary(String namespace, String name, int limit, int held, int waiting) {}
+public record ClaimSummary(String namespace, String name, int limit, int held, int waiting,
+        @Nullable List<Claim> claims) {
+    public ClaimSummary {
+        claims = claims == null ? null : List.copyOf(claims);
+    }
+
+    /** Makes one that names no claims. */
+    public ClaimSummary(String namespace, String name, int limit, int held, int waiting) {
+        this(namespace, name, limit, held, waiting, null);
+    }
+}

@@ -1,5 +1,7 @@
 package dev.roster.api.coordination;
 
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 /**
  * A queue as a whole.
  *
@@ -9,5 +11,12 @@ package dev.roster.api.coordination;
  * @param taken how many are taken and not acknowledged
  * @param capacity how many it may hold
  * @param revision store revision that this shows
+ * @param oldestOfferedAt when the oldest item was offered, taken or not; null if there is none
  */
-public record QueueState(String namespace, String name, int size, int taken, int capacity, long revision) {}
+public record QueueState(String namespace, String name, int size, int taken, int capacity, long revision,
+        @Nullable Instant oldestOfferedAt) {
+    /** Makes one that does not tell of its oldest item. */
+    public QueueState(String namespace, String name, int size, int taken, int capacity, long revision) {
+        this(namespace, name, size, taken, capacity, revision, null);
+    }
+}

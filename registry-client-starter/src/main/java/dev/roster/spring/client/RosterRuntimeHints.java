@@ -92,7 +92,11 @@ import dev.roster.api.coordination.QueueState;
 import dev.roster.api.coordination.QueueTakeRequest;
 import dev.roster.api.coordination.QueueTaken;
 import dev.roster.api.coordination.SessionRequest;
+import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RecentChanges;
+import dev.roster.api.overview.SearchResult;
 import dev.roster.api.registry.BulkRequest;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.Check;
@@ -116,6 +120,8 @@ import dev.roster.api.registry.ProbeTls;
 import dev.roster.api.registry.Protection;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceDefinitionRequest;
+import dev.roster.api.registry.ServiceDependencies;
+import dev.roster.api.registry.ServiceHistory;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
 import dev.roster.api.registry.ServiceSubscribers;
@@ -199,6 +205,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
+            SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
+            SignOfLife.class,
             AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,
             WatchSnapshot.class};
 

@@ -1,0 +1,37 @@
+package dev.roster.api.overview;
+
+import dev.roster.api.config.AdoptionSummary;
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.coordination.ClaimSummary;
+import dev.roster.api.registry.HostMaintenance;
+import dev.roster.api.registry.ServiceHealth;
+import dev.roster.api.registry.ValueCounts;
+import java.util.List;
+/**
+ * What needs attention in a namespace, and what is under way. Each list is cut to the limit that was asked for.
+ *
+ * @param namespace the namespace
+ * @param revision the store revision that this shows at least
+ * @param counts how many there are of everything, listed or not
+ * @param services those that need attention, the worst first
+ * @param items those that a client could not apply, the worst first
+ * @param changeSets those that were not published at their time, then those that are in review, approved or scheduled
+ * @param approvals how many approvals end a review in this namespace; 0 for callers who may read no items
+ * @param grayReleases those that run or are paused, by item
+ * @param locks those that were claimed over 15 minutes ago by their holder while others wait, the oldest first
+ * @param maintenance hosts that are being worked on, by host
+ * @param owners who answers for how much of what needs attention, whichever owner was asked for
+ */
+public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
+        List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
+        List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners) {
+    public Overview {
+        services = List.copyOf(services);
+        items = List.copyOf(items);
+        changeSets = List.copyOf(changeSets);
+        grayReleases = List.copyOf(grayReleases);
+        locks = List.copyOf(locks);
+        maintenance = List.copyOf(maintenance);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.roster.api.overview;
+
+/**
+ * How much a namespace has of what the caller may read, and of the owner that was asked for.
+ *
+ * @param services all services
+ * @param servicesInNeed services that need attention
+ * @param instances all instances
+ * @param healthyInstances instances that take traffic
+ * @param items all items, to 20,000
+ * @param failedItems items that a client could not apply
+ * @param failedChangeSets change sets that were not published at their time
+ * @param waitingChangeSets other change sets that are in review, approved or scheduled
+ * @param grayReleases gray releases that run or are paused
+ * @param longHeldLocks locks that are held for long while others wait
+ * @param emergencies versions that were published without review and still wait for one
+ * @param hostsInMaintenance hosts that are being worked on, whichever owner was asked for
+ */
+public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
+        int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
+        int emergencies, int hostsInMaintenance) {
+    /** Returns how many services, items, change sets and locks need attention. */
+    public int attention() {
+        return servicesInNeed + failedItems + failedChangeSets + longHeldLocks;
+    }
+
+    /** Returns how many change sets and gray releases are on their way to everybody. */
+    public int underWay() {
+        return waitingChangeSets + grayReleases;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.roster.api.overview;
+
+import dev.roster.api.registry.ServiceNeed;
+import org.jspecify.annotations.Nullable;
+/**
+ * A service that a search has found.
+ *
+ * @param namespace its namespace
+ * @param name its name
+ * @param need whether it needs somebody
+ * @param instances how many instances are registered
+ * @param healthy how many of them take traffic
+ * @param owner who answers for it, null if that was not said
+ */
+public record ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,
+        @Nullable String owner) {}

@@ -1,0 +1,27 @@
+package dev.roster.api.registry;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+/**
+ * What happened to an instance.
+ *
+ * @param at when; of one that left, when the member that answers learned of it
+ * @param id id of the instance
+ * @param kind what happened; {@code registered} also when it came back with another version
+ * @param before its status before, null if it was not there
+ * @param status its status afterwards; of one that left, its last
+ * @param source who says so
+ * @param weight the weight that counts
+ * @param version what it runs, null if it does not say
+ * @param check the check that it does not pass, null if that is not the reason
+ * @param detail what the check or the operator said, possibly empty
+ * @param by the operator who has decided so, null if nobody has
+ */
+public record InstanceChange(Instant at, String id, Kind kind, @Nullable InstanceStatus before, InstanceStatus status,
+        StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
+        @Nullable String by) {
+    /** What happened; on the wire in lower case. */
+    public enum Kind {
+        REGISTERED, STATUS, WEIGHT, LEFT
+    }
+}
