@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -91,8 +92,11 @@ record DayApplication(DayCompany company, DayClock clock, int service, int numbe
                 company.ask(connection, company.request("PUT", path, """
                         {"host":"10.0.%d.%d","port":8080,"zone":"zone-a","version":"1.4.2","tags":["blue"],\
                         "metadata":{"management.port":"8081"}}""".formatted(service, number + 1)));
-                Thread follower = Thread.ofVirtual().start(() -> follow(stream));
+                AtomicBoolean leaving = new AtomicBoolean();
+                Thread follower = Thread.ofVirtual().start(() -> follow(stream, leaving));
                 next = keepAlive(connection, path, next, life.to);
+                // The socket itself says that it is shut only after its reader has been woken.
+                leaving.set(true);
                 stream.shutdownInput();
                 follower.join();
                 if (!life.crashes) {
@@ -128,7 +132,7 @@ record DayApplication(DayCompany company, DayClock clock, int service, int numbe
     }
 
     /** Reads what the server tells until the process ends, and throws it away. */
-    private void follow(Socket stream) {
+    private void follow(Socket stream, AtomicBoolean leaving) {
         try {
             stream.getOutputStream().write(company.request("POST", "/api/v1/watch", IntStream.range(1, FOLLOWED + 1)
                     .mapToObj(i -> "{\"name\":\"%s\"}".formatted(Names.service(service / 2 + i)))
@@ -138,7 +142,7 @@ record DayApplication(DayCompany company, DayClock clock, int service, int numbe
             stream.getInputStream().transferTo(OutputStream.nullOutputStream());
             throw new IOException("a stream that began with " + status + " has ended");
         } catch (IOException e) {
-            if (!stream.isInputShutdown()) {
+            if (!leaving.get()) {
                 company.failed(e);
             }
         }
