@@ -12,6 +12,7 @@ document.addEventListener('focusin', event => {
 document.addEventListener('keydown', event => {
   if (event.key !== 'Escape') return;
   menus().forEach(menu => { menu.open = false; menu.querySelector('summary').focus(); });
+  if (location.hash === '#pages') location.hash = 'main';
 });
 
 // Theme: at once, and kept by the same form as without script.
@@ -25,27 +26,37 @@ document.querySelectorAll('[data-theme-form]').forEach(form => form.addEventList
   form.querySelectorAll('button').forEach(button => button.setAttribute('aria-pressed', String(button === chosen)));
 }));
 
-// Keyboard: "/" for the filter, "g" and a letter for a page. Can be switched off (WCAG 2.1.4).
+// Keyboard: "/" for the search, "f" for the filter, "j", "k" and "x" for rows, "g" and a letter for a page. Can be switched off (WCAG 2.1.4).
 const keysOff = 'roster.keys.off';
 const stored = {
   get(key) { try { return localStorage.getItem(key); } catch { return null; } },
   set(key, value) { try { value === null ? localStorage.removeItem(key) : localStorage.setItem(key, value); } catch { /* not kept */ } },
 };
+// The focus goes to the link of a row, so Enter opens it.
+function stepThroughRows(step) {
+  const target = row => row.querySelector('a[href]') ?? row.querySelector('input[type="checkbox"]');
+  const rows = [...document.querySelectorAll('main tbody tr')].filter(row => target(row)?.offsetParent);
+  const next = rows[Math.max(0, rows.indexOf(document.activeElement.closest('tr')) + step)];
+  if (next) target(next).focus();
+}
 let first = 0;
 document.addEventListener('keydown', event => {
   if (stored.get(keysOff) || event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-  if (event.target.closest('input, select, textarea, [contenteditable]')) return;
-  const filter = document.querySelector('[data-filter]');
-  if (event.key === '/' && filter) {
+  if (event.target.closest('input:not([type="checkbox"]), select, textarea, [contenteditable]')) return;
+  const second = Date.now() - first < 1500;
+  first = event.key === 'g' ? Date.now() : 0;
+  if (second) {
+    document.querySelector(`[data-shortcut="g ${CSS.escape(event.key)}"]`)?.click();
+  } else if (event.key === '/' || event.key === 'f') {
+    const field = document.querySelector(event.key === '/' ? '#find' : '[data-filter]');
+    if (!field) return;
     event.preventDefault();
-    filter.focus();
-    filter.select();
-  } else if (event.key === 'g') {
-    first = Date.now();
-  } else if (first && Date.now() - first < 1500) {
-    const link = document.querySelector(`[data-shortcut="g ${CSS.escape(event.key)}"]`);
-    first = 0;
-    if (link) link.click();
+    field.focus();
+    field.select?.();
+  } else if (event.key === 'j' || event.key === 'k') {
+    stepThroughRows(event.key === 'j' ? 1 : -1);
+  } else if (event.key === 'x') {
+    event.target.closest('tr')?.querySelector('input[type="checkbox"]')?.click();
   }
 });
 document.querySelectorAll('[data-keys-toggle]').forEach(button => {

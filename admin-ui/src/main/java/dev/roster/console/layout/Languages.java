@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.LocaleResolver;
@@ -25,6 +26,7 @@ public final class Languages {
         resolver.setCookieHttpOnly(true);
         resolver.setCookieSameSite("Strict");
         resolver.setDefaultLocaleFunction(Languages::preferred);
+        resolver.setDefaultTimeZoneFunction(request -> TimeZone.getTimeZone(Zones.of(request)));
         return resolver;
     }
 

@@ -3,16 +3,28 @@ package dev.roster.console.layout;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.i18n.TimeZoneAwareLocaleContext;
 
-/** Times and durations as pages show them: UTC, since members and readers may be anywhere, and how long ago as a hint. */
+/** Times and durations as pages show them: in the {@linkplain Zones zone} and the language of the request. */
 public final class Moments {
-    private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter FULL = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter DAY_AND_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+    private static final int LAST_YEAR = 9999;
     private static final Duration JUST_NOW = Duration.ofSeconds(5);
 
     private final MessageSource messages;
@@ -24,9 +36,55 @@ public final class Moments {
         this.clock = clock;
     }
 
-    /** For example {@code 2026-11-21 09:05:00 UTC}. */
-    public String utc(Instant instant) {
-        return UTC.format(instant);
+    /** The present. */
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /** The zone in which times are shown and read. */
+    public ZoneId zone() {
+        TimeZone chosen = LocaleContextHolder.getLocaleContext() instanceof TimeZoneAwareLocaleContext context
+                ? context.getTimeZone()
+                : null;
+        return chosen == null ? Zones.UTC : chosen.toZoneId();
+    }
+
+    /** The zones to choose from. */
+    public List<String> zones() {
+        return Zones.OFFERED;
+    }
+
+    /** For example {@code 2026-11-21 09:05:00 UTC} or {@code 2026-11-21 17:05:00 UTC+08:00}. */
+    public String full(Instant instant) {
+        ZonedDateTime there = instant.atZone(zone());
+        return FULL.format(there) + " " + ZoneId.ofOffset("UTC", there.getOffset());
+    }
+
+    /** For example {@code 09:05} if that is today, else {@code 2026-11-21 09:05}. */
+    public String clock(Instant instant) {
+        ZonedDateTime there = instant.atZone(zone());
+        boolean today = there.toLocalDate().equals(LocalDate.ofInstant(now(), there.getZone()));
+        return (today ? TIME : DAY_AND_TIME).format(there);
+    }
+
+    /** Reads what a field for date and time sends; nothing if that is no time. */
+    public Optional<Instant> parse(@Nullable String text) {
+        try {
+            return Optional.ofNullable(text).map(given -> LocalDateTime.parse(given.strip().replace(' ', 'T')))
+                    .filter(time -> time.getYear() > 0 && time.getYear() <= LAST_YEAR)
+                    .map(time -> time.atZone(zone()).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** How far a moment is from now, as exactly as people care: {@code 20 s}, {@code 36 min}, {@code 4 h 10 min}, {@code 2 d 3 h}. */
+    public String since(Instant instant) {
+        Duration distance = Duration.between(instant, now()).abs();
+        if (distance.toDays() > 0) {
+            return duration(distance.truncatedTo(ChronoUnit.HOURS));
+        }
+        return duration(distance.truncatedTo(distance.toMinutes() > 0 ? ChronoUnit.MINUTES : ChronoUnit.SECONDS));
     }
 
     /** For example {@code 3 minutes ago} or {@code in 2 days}, in the language of the request. */
@@ -42,17 +100,17 @@ public final class Moments {
     /** For example {@code 30 s}, {@code 1 min 30 s} or {@code 12 h}. */
     public String duration(Duration duration) {
         StringBuilder text = new StringBuilder();
-        append(text, duration.toDays(), "d");
-        append(text, duration.toHoursPart(), "h");
-        append(text, duration.toMinutesPart(), "min");
-        append(text, duration.toSecondsPart(), "s");
-        append(text, duration.toMillisPart(), "ms");
-        return text.isEmpty() ? "0 s" : text.toString();
+        append(text, duration.toDays(), "moment.unit.d");
+        append(text, duration.toHoursPart(), "moment.unit.h");
+        append(text, duration.toMinutesPart(), "moment.unit.min");
+        append(text, duration.toSecondsPart(), "moment.unit.s");
+        append(text, duration.toMillisPart(), "moment.unit.ms");
+        return text.isEmpty() ? "0 " + message("moment.unit.s") : text.toString();
     }
 
-    private static void append(StringBuilder text, long amount, String unit) {
+    private void append(StringBuilder text, long amount, String unit) {
         if (amount != 0) {
-            text.append(text.isEmpty() ? "" : " ").append(amount).append(' ').append(unit);
+            text.append(text.isEmpty() ? "" : " ").append(amount).append(' ').append(message(unit));
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,20 +43,55 @@ public final class Shell {
 
     /** An entry of the navigation, to which pages belong; its message is {@code nav.<key>}, its icon has the key's name. */
     enum Area {
-        OVERVIEW("o", true), SERVICES("s", true), CONFIGS("c", true), ACCESS("r", true), APPLICATIONS("p",
-                true), NAMESPACES("n", false), TOKENS("t",
-                        false), USERS("u", false), GROUPS("e", false), ACCOUNT("", false), NONE("", false);
+        /** What needs somebody. */
+        OVERVIEW("o", true),
+        /** Who runs. */
+        SERVICES("s", true, "maintenance", "dependencies", "registration"),
+        /** How they run. */
+        CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies"),
+        /** What is not live for everybody yet. */
+        CHANGES("h", true, "releases", "emergencies", "replace"),
+        /** What programs agree upon. */
+        COORDINATION("l", true),
+        /** Review, history and secret keys. */
+        RULES("w", true),
+        /** Who may do what. */
+        ACCESS("r", true), APPLICATIONS("p", true),
+        /** Roster as a whole. */
+        CLUSTER("m", false), AUDIT("a", false), NAMESPACES("n", false),
+        /** Those who call it. */
+        TOKENS("t", false), USERS("u", false), GROUPS("e", false),
+        /** Without an entry. */
+        SEARCH("", false), ACCOUNT("", false), NONE("", false);
+
+        /** Those where the next part of an address is a name. */
+        private static final Set<Area> OF_NAMED_THINGS = Set.of(SERVICES, CONFIGS, CHANGES, APPLICATIONS, USERS,
+                GROUPS);
 
         private final String letter;
         private final boolean inNamespace;
+        @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
+        private final List<String> others;
 
         /**
          * @param letter leads there after {@code g}
          * @param inNamespace whether each namespace has one, below its own address
+         * @param others pages that belong to it, though their address does not begin with its key
          */
-        Area(String letter, boolean inNamespace) {
+        Area(String letter, boolean inNamespace, String... others) {
+            this.others = List.of(others);
             this.letter = letter;
             this.inNamespace = inNamespace;
+        }
+
+        /** Returns the area that the page with this path belongs to. */
+        static Area of(String path) {
+            String[] parts = path.split("/", 6);
+            boolean inNamespace = parts.length < 3 || parts[2].equals("ns");
+            int at = inNamespace ? 4 : 2;
+            String page = parts.length > at && !parts[at].isEmpty() ? parts[at] : OVERVIEW.key();
+            return Stream.of(values()).filter(area -> area.inNamespace == inNamespace)
+                    .filter(area -> area.key().equals(page) || area.others.contains(page)).findFirst().orElse(NONE);
         }
 
         /** Returns the address of the area with this key in a namespace, of the namespace itself if it has no such area. */
@@ -106,10 +142,13 @@ public final class Shell {
         return switch (entry) {
             case OVERVIEW, NAMESPACES, TOKENS -> true;
             case SERVICES -> sees(Kind.SERVICES);
-            case CONFIGS -> sees(Kind.ITEMS);
+            case CONFIGS, CHANGES -> sees(Kind.ITEMS);
+            case COORDINATION -> sees(Kind.KEYS);
+            case RULES -> mayHere(Role.READER);
+            case CLUSTER -> may(Role.READER);
             case ACCESS, APPLICATIONS -> mayHere(Role.ADMIN);
-            case USERS, GROUPS -> may(Role.ADMIN);
-            case ACCOUNT, NONE -> false;
+            case AUDIT, USERS, GROUPS -> may(Role.ADMIN);
+            case SEARCH, ACCOUNT, NONE -> false;
         };
     }
 
@@ -123,7 +162,7 @@ public final class Shell {
             return crumbs;
         }
         String top = area.path(namespace);
-        boolean deeper = path.startsWith(top + "/") && area != Area.OVERVIEW;
+        boolean deeper = path.startsWith(top + "/") && Area.OF_NAMED_THINGS.contains(area);
         crumbs.add(new Crumb("nav." + area.key(), null, path.equals(top) ? null : top));
         if (deeper) {
             String rest = path.substring(top.length() + 1);

@@ -40,7 +40,7 @@ public class Shells {
     }
 
     /** Whether the server would take {@code name} for the name of a namespace. */
-    static boolean isNamespace(String name) {
+    public static boolean isNamespace(String name) {
         return NAMESPACE.matcher(name).matches();
     }
 
@@ -70,7 +70,8 @@ public class Shells {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String query = request.getQueryString();
         String here = "GET".equals(request.getMethod()) ? query == null ? path : path + "?" + query : null;
-        return new Shell(user, rights, namespace, area(path), path, Theme.of(request), LocaleContextHolder.getLocale(),
+        return new Shell(user, rights, namespace, Shell.Area.of(path), path, Theme.of(request),
+                LocaleContextHolder.getLocale(),
                 here,
                 apiUrl(request), namespaces);
     }
@@ -104,28 +105,6 @@ public class Shells {
                 : rights.namespaces().getFirst();
     }
 
-    private static Shell.Area area(String path) {
-        String[] parts = path.split("/", 6);
-        String first = parts.length > 2 ? parts[2] : "";
-        String inNamespace = parts.length > 4 ? parts[4] : "";
-        return switch (first) {
-            case "", "ns" -> switch (inNamespace) {
-                case "" -> Shell.Area.OVERVIEW;
-                case "services" -> Shell.Area.SERVICES;
-                case "configs", "editor", "effective", "emergencies", "imports" -> Shell.Area.CONFIGS;
-                case "access" -> Shell.Area.ACCESS;
-                case "applications" -> Shell.Area.APPLICATIONS;
-                default -> Shell.Area.NONE;
-            };
-            case "namespaces" -> Shell.Area.NAMESPACES;
-            case "users" -> Shell.Area.USERS;
-            case "groups" -> Shell.Area.GROUPS;
-            case "tokens" -> Shell.Area.TOKENS;
-            case "account" -> Shell.Area.ACCOUNT;
-            default -> Shell.Area.NONE;
-        };
-    }
-
     private String apiUrl(HttpServletRequest request) {
         return server instanceof ServerLink.Remote remote
                 ? remote.address().toString()
@@ -149,7 +128,7 @@ public class Shells {
     }
 
     /** The namespaces that a user may see without anything being in them. */
-    static SortedSet<String> known(Rights rights) {
+    public static SortedSet<String> known(Rights rights) {
         SortedSet<String> names = new TreeSet<>(rights.namespaces());
         if (rights.enter(DEFAULT_NAMESPACE)) {
             names.add(DEFAULT_NAMESPACE);

@@ -8,7 +8,8 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 /** The texts of the console: a file for each subject and language. */
 public final class Texts {
     /** Names of the files. No key is in two of them. */
-    static final List<String> SUBJECTS = List.of("frame", "overview", "search", "services", "actions", "configs",
+    static final List<String> SUBJECTS = List.of("frame", "refusals", "overview", "search", "services", "actions",
+            "configs",
             "editor", "changes", "namespaces", "coordination", "cluster", "audit", "access");
     static final String DIRECTORY = "dev/roster/console/texts/";
 

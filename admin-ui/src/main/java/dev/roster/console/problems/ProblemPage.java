@@ -1,5 +1,6 @@
 package dev.roster.console.problems;
 
+import dev.roster.api.Problem;
 import dev.roster.console.session.MissingRightException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,13 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind chooses the messages {@code problem.<kind>.title} and {@code problem.<kind>.text}
  * @param status HTTP status of the page
- * @param detail the server's own words, null if it said nothing of use
+ * @param refused what the server has said, null if it has said nothing
  * @param missing the right that would be needed, null if the server says so itself or it is something else
- * @param requestId under which the server logged the request, null if there was none
  */
-record ProblemPage(String kind, int status, @Nullable String detail, @Nullable MissingRightException missing,
-        @Nullable String requestId) {
+record ProblemPage(String kind, int status, @Nullable Problem refused, @Nullable MissingRightException missing) {
     static ProblemPage of(String kind, int status) {
-        return new ProblemPage(kind, status, null, null, null);
+        return new ProblemPage(kind, status, null, null);
+    }
+
+    /** Whether the same request may succeed later. */
+    public boolean passes() {
+        return status == 503 || status == 429;
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.layout.Shells;
 import dev.roster.console.session.Destination;
 import dev.roster.console.session.MissingRightException;
+import dev.roster.console.session.UnsentForm;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
@@ -47,29 +48,30 @@ class ProblemPages {
             case 400 -> "invalid";
             case 403 -> "forbidden";
             case 404 -> "not-found";
-            case 409, 410, 412, 428 -> "changed";
+            case 409 -> "conflict";
+            case 410, 412, 428 -> "changed";
             case 413 -> "too-large";
             case 429 -> "busy";
             case 503 -> "unknown".equals(problem.outcome()) ? "outcome-unknown" : "busy";
             default -> "failed";
         };
-        return page(new ProblemPage(kind, problem.status(), problem.detail(), null, problem.requestId()), request);
+        return pageWithForm(new ProblemPage(kind, problem.status(), problem, null), request);
     }
 
     @ExceptionHandler
     ModelAndView away(ServerAwayException e, HttpServletRequest request) {
         log.warn("The server did not answer: {}", e.getMessage());
-        return page(ProblemPage.of(e.outcomeUnknown() ? "outcome-unknown" : "away", 503), request);
+        return pageWithForm(ProblemPage.of(e.outcomeUnknown() ? "outcome-unknown" : "away", 503), request);
     }
 
     @ExceptionHandler
     ModelAndView missingRight(MissingRightException e, HttpServletRequest request) {
-        return page(new ProblemPage("forbidden", 403, null, e, null), request);
+        return pageWithForm(new ProblemPage("forbidden", 403, null, e), request);
     }
 
     @ExceptionHandler
     ModelAndView noSuchPage(NoSuchPageException e, HttpServletRequest request) {
-        return page(ProblemPage.of("no-page", 404), request);
+        return pageWithForm(ProblemPage.of("no-page", 404), request);
     }
 
     /** A parameter or a path that no link and no form of ours has, of the wrong type or with characters that no name has. */
@@ -82,10 +84,10 @@ class ProblemPages {
     @ExceptionHandler
     ModelAndView anything(Exception e, HttpServletRequest request) {
         if (e instanceof ErrorResponse answer && answer.getStatusCode().is4xxClientError()) {
-            return page(ProblemPage.of("invalid", answer.getStatusCode().value()), request);
+            return pageWithForm(ProblemPage.of("invalid", answer.getStatusCode().value()), request);
         }
         log.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
-        return page(ProblemPage.of("failed", 500), request);
+        return pageWithForm(ProblemPage.of("failed", 500), request);
     }
 
     /** The token was revoked or has expired, so the session is of no use any more. */
@@ -96,12 +98,22 @@ class ProblemPages {
             session.invalidate();
         }
         SecurityContextHolder.clearContext();
+        if (UnsentForm.of(request).isPresent()) {
+            return new ModelAndView("forward:" + UnsentForm.PAGE);
+        }
         ModelAndView signIn = new ModelAndView("redirect:/console/sign-in");
         signIn.addObject("ended", "");
         if (!Destination.START.equals(to)) {
             signIn.addObject("to", to);
         }
         return signIn;
+    }
+
+    /** Only for requests that have reached a controller: their form can be read, and comes from a page of ours. */
+    private ModelAndView pageWithForm(ProblemPage problem, HttpServletRequest request) {
+        ModelAndView page = page(problem, request).addObject("back", Destination.before(request));
+        UnsentForm.of(request).ifPresent(form -> page.addObject("unsent", form));
+        return page;
     }
 
     ModelAndView page(ProblemPage problem, HttpServletRequest request) {

@@ -5,7 +5,10 @@ import dev.roster.console.gateway.Trust;
 import dev.roster.console.provider.IdentityProvider;
 import dev.roster.console.provider.ProviderProperties;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -18,6 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
+import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer;
@@ -30,9 +34,9 @@ import org.springframework.security.web.authentication.ForwardAuthenticationFail
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfFilter;
 import org.springframework.security.web.header.HeaderWriterFilter;
-import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHeaderWriter.CrossOriginOpenerPolicy;
 import org.springframework.security.web.header.writers.CrossOriginResourcePolicyHeaderWriter.CrossOriginResourcePolicy;
+import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 import org.springframework.security.web.savedrequest.NullRequestCache;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -77,8 +81,7 @@ class ConsoleSecurity {
     @Order(ORDER)
     SecurityFilterChain consoleFilterChain(HttpSecurity http, Gateway gateway, SessionTokens tokens,
             ObjectProvider<ProviderSessions> providerSessions) throws Exception {
-        DefaultRedirectStrategy redirects = new DefaultRedirectStrategy();
-        AuthenticationSuccessHandler signedIn = (request, response, user) -> redirects.sendRedirect(request, response,
+        AuthenticationSuccessHandler signedIn = (request, response, user) -> goOn(request, response,
                 Destination.checked(request.getParameter("to")));
         ProviderSessions sessions = providerSessions.getIfAvailable();
         if (sessions != null) {
@@ -97,9 +100,9 @@ class ConsoleSecurity {
                         .logoutSuccessUrl(SignInController.PAGE + "?left"))
                 .requestCache(cache -> cache.requestCache(new NullRequestCache()))
                 .exceptionHandling(exceptions -> exceptions
-                        .authenticationEntryPoint((request, response, e) -> redirects.sendRedirect(request, response,
+                        .authenticationEntryPoint((request, response, e) -> goOn(request, response,
                                 signInFor(request)))
-                        .accessDeniedHandler(refusedPage()))
+                        .accessDeniedHandler(ConsoleSecurity::refuse))
                 .csrf(csrf -> csrf.csrfTokenRepository(csrfTokens()))
                 .addFilterAfter(new CrossSiteArrivalFilter(), HeaderWriterFilter.class)
                 .addFilterAfter(new ForeignFormFilter(refusedPage()), CsrfFilter.class)
@@ -136,6 +139,26 @@ class ConsoleSecurity {
                         permissions -> permissions.policy("camera=(), microphone=(), geolocation=(), payment=()"))
                 .crossOriginOpenerPolicy(opener -> opener.policy(CrossOriginOpenerPolicy.SAME_ORIGIN))
                 .crossOriginResourcePolicy(resource -> resource.policy(CrossOriginResourcePolicy.SAME_ORIGIN));
+    }
+
+    /** With the form that the request has, else to a page. */
+    private static void goOn(HttpServletRequest request, HttpServletResponse response, String page)
+            throws IOException, ServletException {
+        if (UnsentForm.of(request).isPresent()) {
+            request.getRequestDispatcher(UnsentForm.PAGE).forward(request, response);
+        } else {
+            new DefaultRedirectStrategy().sendRedirect(request, response, page);
+        }
+    }
+
+    /** Signing in makes the forms of other windows stale. They are offered again only if the browser vouches that they are ours. */
+    private static void refuse(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refusal)
+            throws IOException, ServletException {
+        if (ForeignFormFilter.isOwn(request) && UnsentForm.of(request).isPresent()) {
+            request.getRequestDispatcher(UnsentForm.PAGE).forward(request, response);
+        } else {
+            refusedPage().handle(request, response, refusal);
+        }
     }
 
     private static String signInFor(HttpServletRequest request) {

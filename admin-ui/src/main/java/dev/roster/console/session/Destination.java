@@ -3,6 +3,7 @@ package dev.roster.console.session;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 
 /**
  * Where to go on after a detour (signing in, switching the language), given by the browser and therefore checked: only pages of the
@@ -30,6 +31,13 @@ public final class Destination {
     /** {@code wanted} if it is a page of the console, the sign-in page included, else the start. */
     public static String checkedForStrangers(@Nullable String wanted) {
         return wanted != null && PAGE.matcher(wanted).matches() ? wanted : START;
+    }
+
+    /** The page from which {@code request} comes; the start if the browser does not say, or if that is the answer to a form like it. */
+    public static String before(HttpServletRequest request) {
+        String referrer = request.getHeader(HttpHeaders.REFERER);
+        String page = referrer == null ? START : referrer.replaceFirst("^https?://[^/]+", "");
+        return page.equals(request.getRequestURI()) ? START : checked(page);
     }
 
     /** The page that {@code request} asks for; the start if it is not one that can be asked for again. */

@@ -24,6 +24,14 @@ final class ForeignFormFilter extends OncePerRequestFilter {
         this.refusal = refusal;
     }
 
+    /** Whether the browser says that a page of the console has sent the form. Without TLS it says so by {@code Origin} only. */
+    static boolean isOwn(HttpServletRequest request) {
+        String site = request.getHeader("Sec-Fetch-Site");
+        return site == null
+                ? (request.getScheme() + "://" + request.getHeader("Host")).equals(request.getHeader("Origin"))
+                : site.equals("same-origin");
+    }
+
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");

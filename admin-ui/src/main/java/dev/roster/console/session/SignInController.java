@@ -53,6 +53,24 @@ class SignInController {
         return VIEW;
     }
 
+    /** Asks to sign in if that is what the form lacks, and then shows it again. */
+    @PostMapping(UnsentForm.PAGE)
+    String unsent(@AuthenticationPrincipal @Nullable ConsoleUser user, HttpServletRequest request,
+            HttpServletResponse response, Model model) {
+        UnsentForm form = UnsentForm.of(request).orElse(null);
+        if (form == null) {
+            return "redirect:" + Destination.START;
+        }
+        model.addAttribute("unsent", form);
+        if (user == null) {
+            response.setStatus(HttpStatus.UNAUTHORIZED.value());
+            model.addAttribute("open", isOpen());
+            return VIEW;
+        }
+        model.addAttribute("resumed", true);
+        return form.editor() == null ? "console/session/unsent" : "forward:" + form.editor();
+    }
+
     @PostMapping(FAILED)
     String failed(@RequestAttribute(WebAttributes.AUTHENTICATION_EXCEPTION) AuthenticationException failure,
             @RequestParam(required = false) @Nullable String to,
@@ -78,6 +96,7 @@ class SignInController {
         }
         model.addAttribute("to", Destination.checked(to));
         model.addAttribute("name", name);
+        UnsentForm.of(request).ifPresent(form -> model.addAttribute("unsent", form));
         return VIEW;
     }
 

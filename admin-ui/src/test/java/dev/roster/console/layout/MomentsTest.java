@@ -24,7 +24,7 @@ class MomentsTest {
 
     @Test
     void showsUtcWhereverItRuns() {
-        assertThat(moments.utc(Instant.parse("2026-01-02T03:04:05.678Z"))).isEqualTo("2026-01-02 03:04:05 UTC");
+        assertThat(moments.full(Instant.parse("2026-01-02T03:04:05.678Z"))).isEqualTo("2026-01-02 03:04:05 UTC");
     }
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ class ProblemPagesTest extends PageTest {
 
     @ParameterizedTest
     @CsvSource({"400,invalid-argument,This cannot be done", "404,not-found,Not found",
-            "409,conflict,Somebody changed it meanwhile", "413,body-too-large,Too large",
+            "409,conflict,This cannot be done now", "413,body-too-large,Too large",
             "429,too-many-requests,The server cannot answer right now", "500,internal-error,Something went wrong",
             "503,overloaded,The server cannot answer right now"})
     void passesOnWhatTheServerSays(int status, String code, String title) {
