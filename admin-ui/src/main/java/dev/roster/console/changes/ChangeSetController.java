@@ -1,0 +1,99 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSetActionRequest;
+import dev.roster.api.config.ChangeSetActionRequest.Action;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.PublishedDraft;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
+import dev.roster.console.layout.Moments;
+import dev.roster.console.layout.Slice;
+import dev.roster.console.session.ConsoleUser;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** A change set: what it would change, and every step until it is published. Each step names the number that the user has seen. */
+@Controller
+@RequestMapping("/console/ns/{ns}/changes/{id}")
+class ChangeSetController {
+    private static final String SET = "/namespaces/{namespace}/change-sets/{id}";
+
+    private static final Map<String, Action> ACTIONS = Map.of("ask", Action.REQUEST_REVIEW, "approve", Action.APPROVE,
+            "reject", Action.REJECT, "reopen", Action.REOPEN, "abandon", Action.ABANDON, "schedule", Action.SCHEDULE,
+            "publish", Action.PUBLISH, "part", Action.PUBLISH, "emergency", Action.PUBLISH);
+
+    private final Moments moments;
+
+    ChangeSetController(Moments moments) {
+        this.moments = moments;
+    }
+
+    /** What the forms of the page have fields for. */
+    record Typed(@Nullable String comment, @Nullable String at, @Nullable String emergency) {}
+
+    @GetMapping
+    String show(@PathVariable String ns, @PathVariable long id,
+            @RequestParam(name = "do", defaultValue = "") String step,
+            @RequestParam(defaultValue = "") String item, @RequestParam(defaultValue = "0") int from, ConsoleUser user,
+            Rights rights, Api api, Model model) {
+        ChangeSet set = api.ask(ApiCall.get(SET, ns, id), ChangeSet.class);
+        List<Draft> drafts = Draft.of(set, api);
+        Slice<DraftView> views = DraftView.page(set, drafts, from, api);
+        boolean edits = rights.maySome(Role.EDITOR, ns, Kind.ITEMS)
+                && drafts.stream().allMatch(draft -> rights.may(Role.EDITOR, ns, Kind.ITEMS, draft.name()));
+        Progress progress = new Progress(set, Progress.rules(ns, api), drafts,
+                views.items().stream().filter(view -> !view.check().publishable()).count(), user.name(), edits,
+                rights.may(Role.ADMIN, ns));
+        model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
+        model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
+        if (set.drafts().isEmpty() && set.published().size() == 1) {
+            PublishedDraft only = set.published().getFirst();
+            model.addAttribute("release",
+                    api.find(ApiCall.get(ReleaseController.RELEASE, ns, only.name(), only.version()),
+                            GrayRelease.class, "gray-release-not-found").orElse(null));
+        }
+        return "console/changes/set";
+    }
+
+    @PostMapping
+    String act(@PathVariable String ns, @PathVariable long id, @RequestParam(name = "do") String step,
+            @RequestParam long number, @RequestParam(defaultValue = "") String item, Typed typed, ConsoleUser user,
+            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+        ApiCall call = step.equals("remove") && item.matches("[A-Za-z0-9][\\w.-]*")
+                ? ApiCall.delete(SET + "/drafts/{item}", ns, id, item)
+                : ApiCall.post(SET + "/actions", ns, id).body(request(step, item, typed));
+        try {
+            api.tell(call.replacing(number));
+            Flash.done(redirect, "set.done." + step, item);
+            return "redirect:/console/ns/{ns}/changes/{id}";
+        } catch (RefusedException e) {
+            Forms.showRefusal(e, model, response);
+            model.addAttribute("seen", number).addAttribute("untimely", step.equals("schedule") && e.status() == 400);
+            return show(ns, id, step, item, 0, user, rights, api, model);
+        }
+    }
+
+    private ChangeSetActionRequest request(String step, String item, Typed typed) {
+        return new ChangeSetActionRequest(ACTIONS.get(step), Forms.textOrNull(typed.comment()),
+                Optional.ofNullable(typed.at()).flatMap(moments::parse).orElse(null),
+                step.equals("part") ? List.of(item) : null, typed.emergency());
+    }
+}

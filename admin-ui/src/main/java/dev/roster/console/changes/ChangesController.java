@@ -1,0 +1,114 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.Page;
+import dev.roster.api.config.AdoptionOverview;
+import dev.roster.api.config.AdoptionSummary;
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSet.Status;
+import dev.roster.api.config.ChangeSetRequest;
+import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Forms;
+import dev.roster.console.layout.Slice;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Lists the changes of a namespace, those that need somebody first, and begins change sets. */
+@Controller
+@RequestMapping("/console/ns/{ns}/changes")
+class ChangesController {
+    private static final int ROWS = 100;
+
+    /** The largest page of the API. A namespace keeps 1,200 change sets at most, so two pages hold all. */
+    private static final int MAX_PAGE = 1000;
+
+    private static final List<Status> UNDER_WAY = List.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED,
+            Status.SCHEDULED, Status.OPEN);
+
+    /** A change set with the shape that stands for its status. */
+    record Row(ChangeSetSummary set) {
+        public String shape() {
+            return switch (set.status()) {
+                case IN_REVIEW, APPROVED -> "waiting";
+                case REJECTED -> "warning";
+                case SCHEDULED -> "moving";
+                case OPEN -> "starting";
+                case PUBLISHED -> "up";
+                case ABANDONED -> "out";
+            };
+        }
+    }
+
+    @GetMapping
+    String list(@PathVariable String ns, @RequestParam(defaultValue = "") String show,
+            @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "0") int from, Api api,
+            Model model) {
+        List<ChangeSetSummary> all = sets(ns, api);
+        String wanted = q.strip().toLowerCase(Locale.ROOT);
+        List<ChangeSetSummary> found = all.stream()
+                .filter(set -> (set.id() + " " + set.title() + " " + set.author()).toLowerCase(Locale.ROOT)
+                        .contains(wanted))
+                .toList();
+        List<ChangeSetSummary> underWay = found.stream().filter(set -> UNDER_WAY.contains(set.status()))
+                .sorted(Comparator.comparingInt(set -> UNDER_WAY.indexOf(set.status()))).toList();
+        List<ChangeSetSummary> finished = found.stream().filter(set -> !UNDER_WAY.contains(set.status())).toList();
+        boolean past = show.equals("finished");
+        model.addAttribute("rows", Slice.of((past ? finished : underWay).stream().map(Row::new).toList(), from, ROWS));
+        model.addAttribute("past", past).addAttribute("q", q.strip());
+        model.addAttribute("underWay", underWay.size()).addAttribute("finished", finished.size());
+        model.addAttribute("inReview", all.stream().filter(set -> set.status() == Status.IN_REVIEW).count());
+        model.addAttribute("approved", all.stream().filter(set -> set.status() == Status.APPROVED).count());
+        model.addAttribute("releases", Slice.of(withGrayRelease(ns, api), 0, ROWS));
+        model.addAttribute("unreviewed", EmergencyController.waiting(ns, api).size());
+        model.addAttribute("rules", Progress.rules(ns, api));
+        return "console/changes/list";
+    }
+
+    @PostMapping
+    String create(@PathVariable String ns, @RequestParam(defaultValue = "") String title,
+            @RequestParam(defaultValue = "") String description, Api api, Model model, HttpServletResponse response,
+            RedirectAttributes redirect) {
+        try {
+            redirect.addAttribute("id", api.ask(ApiCall.post("/namespaces/{namespace}/change-sets", ns)
+                    .body(new ChangeSetRequest(title.strip(), Forms.textOrNull(description))), ChangeSet.class).id());
+            return "redirect:/console/ns/{ns}/changes/{id}";
+        } catch (RefusedException e) {
+            Forms.showRefusal(e, model, response);
+            model.addAttribute("typed", new ChangeSetRequest(title, description));
+            return list(ns, "", "", 0, api, model);
+        }
+    }
+
+    private static List<ChangeSetSummary> sets(String ns, Api api) {
+        List<ChangeSetSummary> sets = new ArrayList<>();
+        String cursor = null;
+        do {
+            Page<ChangeSetSummary> page = api.list(ApiCall.get("/namespaces/{namespace}/change-sets", ns)
+                    .query("limit", MAX_PAGE).query("cursor", cursor), ChangeSetSummary.class);
+            sets.addAll(page.items());
+            cursor = page.nextCursor();
+        } while (cursor != null);
+        return sets;
+    }
+
+    private static List<AdoptionSummary> withGrayRelease(String ns, Api api) {
+        return Stream.of("failed", "changing")
+                .flatMap(status -> api.ask(ApiCall.get("/namespaces/{namespace}/config-adoption", ns)
+                        .query("status", status).query("limit", MAX_PAGE), AdoptionOverview.class).items().stream())
+                .filter(item -> item.grayVersion() != null).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.config.ChangeSetDraft;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+
+/**
+ * Reads documents of a namespace to compare them. Secrets stay encrypted: a mask would hide from a reviewer that one has changed.
+ */
+record Documents(String ns, Api api) {
+    /** The latest versions that are looked through for the one before: staged ones lie between. */
+    private static final int VERSIONS = 100;
+
+    /** Nothing if the item does not exist. */
+    Optional<ConfigItem> current(String item) {
+        return find(ApiCall.get("/namespaces/{namespace}/configs/{item}", ns, item), ConfigItem.class);
+    }
+
+    /** Empty text for version 0; nothing for a version that is no longer kept. */
+    Optional<String> version(String item, long version) {
+        return version == 0
+                ? Optional.of("")
+                : find(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", ns, item, version),
+                        ConfigItem.class).map(ConfigItem::content);
+    }
+
+    /** What everybody had before a version. */
+    Optional<String> before(String item, long version) {
+        return api
+                .list(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, item).query("limit", VERSIONS),
+                        ConfigVersion.class)
+                .items().stream()
+                .filter(each -> each.version() < version && each.action() != ConfigVersion.Action.STAGED).findFirst()
+                .flatMap(each -> version(item, each.version()));
+    }
+
+    /** Nothing if the draft was removed or published meanwhile. */
+    Optional<String> draft(long set, String item) {
+        return find(ApiCall.get("/namespaces/{namespace}/change-sets/{id}/drafts/{item}", ns, set, item),
+                ChangeSetDraft.class).map(ChangeSetDraft::content);
+    }
+
+    private <T> Optional<T> find(ApiCall call, Class<T> type) {
+        try {
+            return Optional.of(api.ask(call.query("secrets", "cipher"), type));
+        } catch (RefusedException e) {
+            if (e.status() == HttpStatus.NOT_FOUND.value()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSet.Status;
+import dev.roster.api.config.PublishRules;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import java.util.List;
+
+/**
+ * How far a change set is, what is missing, and what one user can do about it.
+ *
+ * @param failing how many of the drafts that were checked would be refused
+ * @param edits whether the user may change all of its items
+ * @param admin whether the user is an admin of the namespace
+ */
+record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long failing, String user, boolean edits,
+        boolean admin) {
+
+    static PublishRules rules(String ns, Api api) {
+        return api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class);
+    }
+
+    /** The end of the key of the sentence that the page begins with. */
+    public String verdict() {
+        if (!finished() && drafts.isEmpty()) {
+            return "empty";
+        }
+        if (!is(Status.REJECTED) && blocked()) {
+            return stale() > 0 ? "stale" : failing > 0 ? "failing" : "gray";
+        }
+        return switch (set.status()) {
+            case OPEN -> rules.reviewRequired() ? "unasked" : "ready";
+            case IN_REVIEW -> approves() ? "yours" : "others";
+            case APPROVED -> missing() > 0 ? "short" : "ready";
+            case REJECTED -> "rejected";
+            case SCHEDULED -> missing() > 0 ? "short" : "scheduled";
+            case PUBLISHED -> "published";
+            case ABANDONED -> "abandoned";
+        };
+    }
+
+    /** 0 while it is drafted, 1 in review, 2 when approved, 3 when it waits for its time, 4 at the end. */
+    public int stage() {
+        return switch (set.status()) {
+            case OPEN -> 0;
+            case IN_REVIEW, REJECTED -> 1;
+            case APPROVED -> 2;
+            case SCHEDULED -> 3;
+            case PUBLISHED, ABANDONED -> 4;
+        };
+    }
+
+    public boolean finished() {
+        return is(Status.PUBLISHED, Status.ABANDONED);
+    }
+
+    /** Whether review is part of its way. */
+    public boolean reviewed() {
+        return finished()
+                ? approvals() >= rules.approvals()
+                : rules.reviewRequired() || is(Status.IN_REVIEW) || !set.verdicts().isEmpty();
+    }
+
+    public long approvals() {
+        return set.verdicts().stream().filter(verdict -> verdict.approved() && counts(verdict.reviewer())).count();
+    }
+
+    /** How many approvals are missing. A review ends with an approval, even if the rules have come to ask for fewer. */
+    public long missing() {
+        long missing = rules.approvals() - approvals();
+        return is(Status.IN_REVIEW) ? Math.max(1, missing) : rules.reviewRequired() ? Math.max(0, missing) : 0;
+    }
+
+    public long stale() {
+        return drafts.stream().filter(Draft::stale).count();
+    }
+
+    public long gray() {
+        return drafts.stream().filter(draft -> draft.gray() != null).count();
+    }
+
+    public boolean blocked() {
+        return failing > 0 || drafts.stream().anyMatch(Draft::blocked);
+    }
+
+    /** How many clients it reaches at least: one may follow several of the items. */
+    public int clients() {
+        return drafts.stream().mapToInt(Draft::clients).max().orElse(0);
+    }
+
+    public boolean writes() {
+        return edits && is(Status.OPEN);
+    }
+
+    public boolean asks() {
+        return writes() && !drafts.isEmpty();
+    }
+
+    public boolean approves() {
+        boolean given = set.verdicts().stream().anyMatch(verdict -> verdict.reviewer().equals(user));
+        return edits && is(Status.IN_REVIEW) && counts(user) && (!given || approvals() >= rules.approvals());
+    }
+
+    public boolean rejects() {
+        return edits && is(Status.IN_REVIEW, Status.APPROVED) && counts(user);
+    }
+
+    /** Whether the user waits for reviewers, and cannot be one. */
+    public boolean waits() {
+        return is(Status.IN_REVIEW) && !counts(user);
+    }
+
+    /** Whether the user may publish those drafts that nothing is in the way of. */
+    public boolean publishesSome() {
+        return edits && is(Status.OPEN, Status.APPROVED) && missing() == 0 && !drafts.isEmpty();
+    }
+
+    public boolean publishes() {
+        return publishesSome() && !blocked();
+    }
+
+    /** Whether it can become a gray release. */
+    public boolean stepwise() {
+        return publishes() && drafts.size() == 1 && drafts.getFirst().writes() && drafts.getFirst().present() != null;
+    }
+
+    public boolean schedules() {
+        return publishesSome();
+    }
+
+    /** Whether the user can take a step that is asked about first; {@code item} is empty unless the step is about a draft. */
+    public boolean offers(String step, String item) {
+        boolean drafted = drafts.stream().anyMatch(draft -> draft.name().equals(item));
+        return switch (step) {
+            case "abandon" -> edits && !finished();
+            case "reopen" -> edits && !finished() && !is(Status.OPEN);
+            case "remove" -> writes() && drafted;
+            case "part" -> publishesSome() && drafted && drafts.size() > 1;
+            case "emergency" -> admin && rules.reviewRequired() && missing() > 0 && !drafts.isEmpty() && !blocked()
+                    && is(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
+            default -> false;
+        };
+    }
+
+    private boolean counts(String reviewer) {
+        return rules.ownApproval() || (!set.author().equals(reviewer)
+                && set.drafts().stream().noneMatch(draft -> draft.savedBy().equals(reviewer)));
+    }
+
+    private boolean is(Status... any) {
+        return List.of(any).contains(set.status());
+    }
+}

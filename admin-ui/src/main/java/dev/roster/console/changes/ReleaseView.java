@@ -1,0 +1,108 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.config.AdoptedVersion;
+import dev.roster.api.config.GrayEvent;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.GrayRelease.Status;
+import dev.roster.api.config.GrayStep;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** How a gray release goes, and what comes next. */
+record ReleaseView(GrayRelease release) {
+    /** A step may name a hundred instances. */
+    private static final int MAX_NAMES = 5;
+
+    /**
+     * A step as the page shows it.
+     *
+     * @param named the first of the instances that it names
+     * @param conditions its addresses and labels, empty if it has none
+     * @param percentage of those that fit the conditions
+     */
+    record Step(int number, String named, int unnamed, String conditions, int percentage, Duration bake, boolean past,
+            boolean current) {}
+
+    public boolean active() {
+        return release.status() == Status.RUNNING || paused();
+    }
+
+    public boolean paused() {
+        return release.status() == Status.PAUSED;
+    }
+
+    public boolean promoted() {
+        return release.status() == Status.PROMOTED;
+    }
+
+    public boolean atLastStep() {
+        return release.step() >= release.steps().size();
+    }
+
+    /** The end of the key of the sentence that the page begins with. Silence is not taken for success. */
+    public String verdict() {
+        AdoptedVersion now = release.adoption();
+        if (!active()) {
+            return release.status().name();
+        }
+        return now.failed() + now.unhealthy() > 0 ? "troubled" : now.clients() == 0 ? "silent" : "well";
+    }
+
+    /** The end of the key of the sentence about what comes next. */
+    public String next() {
+        if (paused() || !release.automatic()) {
+            return paused() ? "paused" : "asked";
+        }
+        if (release.adoption().clients() < release.minClients()) {
+            return "few";
+        }
+        return atLastStep() ? "all" : "step";
+    }
+
+    /** When the present step has lasted its time. */
+    public Instant baked() {
+        return release.stepSince().plus(bake(release.steps().get(release.step() - 1)));
+    }
+
+    /** When everybody gets it at the earliest, null if that is up to a person. */
+    public @Nullable Instant end() {
+        return release.status() != Status.RUNNING || !release.automatic()
+                ? null
+                : baked().plus(release.steps().stream().skip(release.step()).map(ReleaseView::bake)
+                        .reduce(Duration.ZERO, Duration::plus));
+    }
+
+    /** The newest first. */
+    public List<GrayEvent> events() {
+        return List.copyOf(release.timeline().reversed());
+    }
+
+    public List<Step> steps() {
+        return IntStream.rangeClosed(1, release.steps().size()).mapToObj(this::step).toList();
+    }
+
+    private Step step(int number) {
+        GrayStep step = release.steps().get(number - 1);
+        List<String> instances = Objects.requireNonNullElse(step.instances(), List.of());
+        List<String> conditions = new ArrayList<>(Objects.requireNonNullElse(step.addresses(), List.of()));
+        if (step.labels() != null) {
+            new TreeMap<>(step.labels()).forEach((key, value) -> conditions.add(key + "=" + value));
+        }
+        return new Step(number, instances.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")),
+                Math.max(0, instances.size() - MAX_NAMES), String.join(", ", conditions),
+                Objects.requireNonNullElse(step.percentage(), conditions.isEmpty() ? 0 : 100), bake(step),
+                number < release.step() || (promoted() && number == release.step()),
+                active() && number == release.step());
+    }
+
+    private static Duration bake(GrayStep step) {
+        return Objects.requireNonNullElse(step.bake(), Duration.ZERO);
+    }
+}

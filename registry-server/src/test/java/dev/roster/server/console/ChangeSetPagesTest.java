@@ -1,0 +1,226 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ChangeSetPagesTest extends ChangesTest {
+    private long number = 1;
+
+    @BeforeEach
+    void draftOne() {
+        publish("orders", "timeout: 5s\n");
+        call("POST", "/change-sets", "{\"title\":\"Longer time-outs\"}");
+        draft("orders", 1, "timeout: 8s");
+    }
+
+    @Test
+    void isApprovedByOneClickAndThenPublished() {
+        requireApprovals(1);
+        signInAsAdmin();
+        open("/changes/1");
+        assertThat(shown(".verdict"))
+                .isEqualTo("It needs 1 approval, and nobody has been asked yet. It changes 1 item.");
+        push("Ask for review");
+        assertThat(offered()).as("for its author").doesNotContain("Approve 1 item", "Publish 1 item");
+
+        signInAs("editor");
+        open("/changes");
+        assertThat(shown(".verdict")).startsWith("1 change set waits for review.");
+        browser.click("Longer time-outs");
+        assertThat(shown(".verdict")).startsWith("One approval is missing, and you can give it.");
+        assertThat(shown(".diff del")).isEqualTo("timeout: 5s");
+        assertThat(shown(".diff ins")).isEqualTo("timeout: 8s");
+        push("Approve 1 item", Map.of("comment", "fits"));
+        assertThat(shown("#reviews")).contains("changes-editor", "Approved fits");
+        assertThat(browser.link("Step by step…").attr("href")).endsWith("/editor/steps?item=orders&set=1");
+        push("Publish 1 item");
+
+        assertThat(shown("#published")).contains("orders version 2");
+        assertThat(stored("/configs/orders")).contains("timeout: 8s");
+    }
+
+    @Test
+    void approvesNothingThatTheReviewerHasNotSeen() {
+        act("request_review");
+        signInAs("editor");
+        open("/changes/1");
+        act("reopen");
+        draft("orders", 1, "timeout: 80s");
+        act("request_review");
+
+        push("Approve 1 item", Map.of("comment", "fits"));
+
+        assertThat(browser.status()).isEqualTo(412);
+        assertThat(shown("[role=alert]")).startsWith("Nothing was done: admin changed this change set");
+        assertThat(shown(".diff ins")).isEqualTo("timeout: 80s");
+        assertThat(shown("#comment")).isEqualTo("fits");
+        assertThat(stored("/change-sets/1")).contains("\"verdicts\":[]");
+    }
+
+    @Test
+    void isRejectedReopenedEmptiedAndAbandoned() {
+        act("request_review");
+        signInAs("editor");
+        open("/changes/1");
+        push("Reject");
+        assertThat(shown(".verdict")).startsWith("changes-editor has rejected it.");
+        browser.click("Reopen to edit…");
+        push("Reopen 1 draft");
+        browser.click("Remove…");
+        push("Remove 1 draft");
+        assertThat(shown(".verdict")).isEqualTo("It has no draft yet.");
+        browser.click("Abandon…");
+        push("Abandon it");
+
+        open("/changes");
+        assertThat(shown(".empty h2")).isEqualTo("No change set is under way");
+        browser.click("Finished 1");
+        assertThat(browser.rows("#sets").getFirst()).startsWith("Longer time-outs 1", "Abandoned");
+    }
+
+    @Test
+    void leadsAStaleDraftToTheEditorAndPublishesTheOtherAlone() {
+        draft("cart", 0, "size: 1");
+        change("PUT", "/configs/orders", 1, "{'format':'yaml','content':'timeout: 6s'}");
+        signInAsAdmin();
+        open("/changes/1");
+
+        assertThat(shown(".verdict")).startsWith("1 draft has to be brought up to date first.");
+        assertThat(shown(".draft h2")).isEqualTo("orders cart");
+        assertThat(offered()).doesNotContain("Publish 2 items");
+        assertThat(browser.link("Bring it up to date…").attr("href")).endsWith("/editor?item=orders&set=1");
+        browser.click("Publish only this…");
+        push("Publish 1 of 2 items");
+
+        assertThat(stored("/configs/cart")).contains("size: 1");
+        assertThat(shown(".draft h2")).isEqualTo("orders");
+    }
+
+    @Test
+    void showsWhatRollbacksDeletionsAndUndeletionsWouldDo() {
+        publish("cart", "size: 1\n");
+        publish("mail", "port: 25\n");
+        change("DELETE", "/configs/mail", 1, "");
+        change("PUT", "/configs/orders", 1, "{'format':'yaml','content':'timeout: 6s\\n'}");
+        save("cart", "{'action':'delete','baseVersion':1}");
+        save("mail", "{'action':'undelete','baseVersion':2}");
+        save("orders", "{'action':'roll_back','baseVersion':2,'toVersion':1}");
+        signInAsAdmin();
+        open("/changes/1");
+
+        assertThat(shown(".diff del")).isEqualTo("size: 1 timeout: 6s");
+        assertThat(shown(".diff ins")).isEqualTo("port: 25 timeout: 5s");
+        assertThat(offered()).contains("Publish 3 items");
+    }
+
+    @Test
+    void showsThatASecretChangesButNotTheSecret() {
+        publish("db", "password: '{secret}first-word'\n");
+        draft("db", 1, "password: \\'{secret}second-word\\'");
+        signInAsAdmin();
+        open("/changes/1");
+
+        assertThat(shown(".diff ins")).contains("{cipher}");
+        assertThat(shown("*")).doesNotContain("first-word", "second-word");
+        assertThat(offered()).contains("Publish 2 items");
+    }
+
+    @Test
+    void isScheduledForATimeInTheFuture() {
+        String day = LocalDate.now(ZoneOffset.UTC).plusDays(30).toString();
+        signInAsAdmin();
+        open("/changes/1");
+        push("Schedule 1 item", Map.of("at", "2020-01-01T06:00"));
+        assertThat(shown("[role=alert]")).startsWith("Choose a time in the future");
+        assertThat(browser.page().select("#at").val()).isEqualTo("2020-01-01T06:00");
+
+        push("Schedule 1 item", Map.of("at", day + "T06:00"));
+
+        assertThat(shown(".verdict")).startsWith("It is published by itself at " + day + " 06:00");
+    }
+
+    @Test
+    void waitsAfterAnEmergencyUntilSomebodyElseHasLookedAtIt() {
+        requireApprovals(2);
+        signInAsAdmin();
+        open("/changes/1");
+        browser.click("Publish without review…");
+        push("Publish 1 item without review", Map.of("emergency", "Payments are down"));
+        open("/changes");
+        browser.click("One version was published without review: look at what changed");
+        assertThat(shown("h2")).isEqualTo("orders version 2");
+        assertThat(offered()).doesNotContain("I have looked at it");
+        open("/configs/orders/history");
+        assertThat(shown("tbody")).contains("Payments are down", "Waits for somebody who looks at it");
+
+        signInAsEditorOf("orders");
+        open("/emergencies");
+        push("I have looked at it", Map.of("comment", "fine"));
+
+        assertThat(browser.notice()).isEqualTo("Version 2 of “orders” is reviewed.");
+        assertThat(shown("h2")).isEqualTo("Nothing waits for review");
+        assertThat(stored("/configs/orders/versions")).contains("\"comment\":\"fine\"");
+        open("/configs/orders/history");
+        assertThat(shown("tbody")).contains("Looked at by team-of-");
+        open("/changes");
+        assertThat(shown(".band")).isEmpty();
+    }
+
+    @Test
+    void offersEverybodyWhatTheyMayDo() {
+        requireApprovals(1);
+        act("request_review");
+        signInAs("reader");
+        open("/changes/1?do=abandon");
+        assertThat(shown(".diff ins")).isEqualTo("timeout: 8s");
+        assertThat(offered()).isEmpty();
+
+        signInAsEditorOf("orders");
+        open("/changes/1");
+        assertThat(offered()).contains("Approve 1 item").doesNotContain("Publish without review…");
+    }
+
+    @Test
+    void beginsOneAndFindsItAgain() {
+        signInAsEditorOf("cart");
+        open("/changes");
+        assertThat(shown("#sets")).as("what is about other items").isEmpty();
+        push("Begin a change set", Map.of("title", " ", "description", "For the sale"));
+        assertThat(browser.status()).isEqualTo(400);
+        push("Begin a change set", Map.of("title", "Larger carts"));
+        assertThat(shown(".written")).isEqualTo("For the sale");
+
+        open("/changes?q=CARTS");
+        assertThat(browser.rows("#sets")).hasSize(1);
+        open("/changes?q=mail");
+        assertThat(shown(".empty h2")).isEqualTo("None of these contains “mail”");
+    }
+
+    @Test
+    void spreadsManyDraftsOverPages() {
+        IntStream.range(10, 30).forEach(i -> draft("item-" + i, 0, "a: 1"));
+        signInAsAdmin();
+        open("/changes/1");
+        assertThat(shown(".pager")).startsWith("1 to 20 of 21");
+        browser.click("Next page");
+        assertThat(shown(".draft h2")).isEqualTo("orders");
+    }
+
+    private void draft(String item, long base, String line) {
+        save(item, "{'action':'publish','baseVersion':" + base + ",'format':'yaml','content':'" + line + "\\n'}");
+    }
+
+    private void save(String item, String draft) {
+        change("PUT", "/change-sets/1/drafts/" + item, number++, draft);
+    }
+
+    private void act(String action) {
+        change("POST", "/change-sets/1/actions", number++, "{'action':'" + action + "'}");
+    }
+}
