@@ -26,6 +26,7 @@ security:
 tags:
   - {name: registry, description: Services and their instances}
   - {name: configuration, description: Documents with their versions}
+  - {name: overview, description: 'Services, configuration and coordination together'}
   - {name: watch, description: One stream of all changes}
   - {name: access, description: 'Users, groups, applications, tokens, and who may do what'}
   - {name: coordination, description: 'Sessions, and locks, elections, semaphores and barriers by them; counters and queues'}
@@ -266,6 +267,69 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/ServiceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/history:
+    get:
+      operationId: getServiceHistory
+      tags: [registry]
+      summary: What happened to the instances of a service
+      description: |
+        Who came, left, or got another status or weight. Each member keeps this in its memory, a moment after it happens; `since`
+        says how far back the answer is whole. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      responses:
+        '200':
+          description: What happened to the instances of a service
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceHistory'}
+              example:
+                namespace: default
+                name: orders
+                since: '2026-01-30T08:00:00Z'
+                changes:
+                  - {at: '2026-01-31T12:00:00Z', id: orders-9, kind: status, before: up, status: down, source: checked, weight: 1.0, check: readiness, detail: '503', revision: 42}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/dependencies:
+    get:
+      operationId: listDependencies
+      tags: [registry]
+      summary: Who follows which service
+      description: |
+        The streams of all members. A stream counts for a service if it has the token of the application of that name, if its
+        subscriber is called as an instance of that service alone, or if it comes from a host of that service alone. Other streams
+        count for their caller. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: service, in: query, description: 'Only who follows this service, and whom it follows', schema: {type: string}}
+        - {name: limit, in: query, description: 'Most dependencies', schema: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1000}}
+      responses:
+        '200':
+          description: Who follows which service
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceDependencies'}
+              example:
+                namespace: default
+                dependencies: [{follower: checkout, registered: true, service: orders, streams: 12}]
+                complete: true
+                unheardMembers: []
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2010,6 +2074,8 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
+        - {name: pending, in: query, description: 'Only those that are neither published nor abandoned', schema: {type: boolean, default: false}}
+        - {name: item, in: query, description: 'Only those that are to change this item, or have changed it', schema: {type: string}}
       responses:
         '200':
           description: A page of change sets
@@ -2272,7 +2338,8 @@ paths:
       description: |
         `If-Match` names the number of the change set that the caller has seen.
         
-        - `request_review`: open, with a draft → in review
+        - `request_review`: open, with a draft → in review. With `publishAt` the last approval schedules it, in the name of this
+          caller; if that time has passed by then, it is only approved and `failure` says so
         - `approve`: in review → approved, once as many agree as the namespace asks for; not by those who wrote it, unless the
           namespace allows that
         - `reject`: in review or approved → rejected
@@ -2281,7 +2348,7 @@ paths:
           is until nothing is left. Where the namespace asks for review it must be approved, unless `emergency` says why that cannot
           wait
         - `schedule`: the same at `publishAt`, in the name of the caller. If it cannot be published then, `failure` says why and it
-          is what it was before
+          is what it was before. One in review stays there, and keeps the time
         - `abandon`: not finished → abandoned; its drafts are dropped
         
         Role editor.
@@ -2529,6 +2596,123 @@ paths:
                     to: {value: Hello, item: orders, version: 4, gray: false, line: 1, column: 1}
                 same: 12
                 complete: true
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/search:
+    get:
+      operationId: search
+      tags: [overview]
+      summary: Where a name, an address, a property or a value is
+      description: |
+        Looks at services, instances, items and current documents that the caller may read; never into secrets. One answer reads a
+        bounded amount of documents. If some are left, `nextCursor` leads to an answer that has and counts their properties only.
+        Role reader.
+      parameters:
+        - {name: text, in: query, required: true, example: redis, description: 'What is looked for anywhere in a name or value, whatever the case; `*` stands for one part of the path of a property', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {name: namespace, in: query, description: 'Where to search; everywhere if absent', schema: {type: string}}
+        - {name: limit, in: query, description: 'Most hits of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 20}}
+        - {name: offset, in: query, description: 'How many hits of each list to leave out first', schema: {type: integer, format: int32, minimum: 0, default: 0}}
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: Where a name, an address, a property or a value is
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SearchResult'}
+              example:
+                revision: 42
+                counts: [{namespace: default, services: 1, instances: 1, items: 0, properties: 1}]
+                services: [{namespace: default, name: redis, need: well, instances: 1, healthy: 1}]
+                instances: [{namespace: default, service: redis, id: primary, status: up, host: redis-1.internal, port: 6379}]
+                items: []
+                properties: [{namespace: default, name: orders, version: 3, line: 2, text: '  host: redis-1.internal', path: cache.host, value: redis-1.internal}]
+                searchedItems: 84
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/overview:
+    get:
+      operationId: getOverview
+      tags: [overview]
+      summary: What needs attention, and what is under way
+      description: |
+        Lists and counts only what the caller may read. With `limit=0` it tells the numbers alone, and no other member is asked.
+        Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: owner, in: query, description: 'Only services and items of this owner, changes of those items, and change sets and locks of the user of this name', schema: {type: string, maxLength: 200}}
+        - {name: limit, in: query, description: 'Most entries of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 20}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: What needs attention, and what is under way
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Overview'}
+              example:
+                namespace: default
+                revision: 42
+                counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1}
+                services: []
+                items: []
+                changeSets: []
+                approvals: 1
+                grayReleases: []
+                locks: []
+                maintenance: [{host: 10.20.4.17, reason: new disk, by: platform-oncall, at: '2026-01-31T12:00:00Z'}]
+                owners: {values: 0, most: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/recent-changes:
+    get:
+      operationId: listRecentChanges
+      tags: [overview]
+      summary: What has changed last
+      description: |
+        Versions, events of gray releases, published change sets, maintenance that still lasts, and changes of instances: those
+        that the caller may read. It is not the audit log, and tells no refusals. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: limit, in: query, description: 'Most changes', schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 20}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: What has changed last
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecentChanges'}
+              example:
+                revision: 42
+                instancesSince: '2026-01-30T08:00:00Z'
+                changes:
+                  - at: '2026-01-31T12:00:00Z'
+                    kind: instances
+                    name: orders
+                    number: 3
+                    instance: {at: '2026-01-31T12:00:00Z', id: orders-9, kind: status, before: up, status: down, source: checked, weight: 1.0, check: readiness, detail: '503', revision: 42}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -4233,6 +4417,36 @@ paths:
               schema: {type: string}
         '500': {$ref: '#/components/responses/InternalError'}
 
+  /api/v1/namespaces/{namespace}/signs-of-life:
+    get:
+      operationId: listSignsOfLife
+      tags: [coordination]
+      summary: When sessions were last kept alive
+      description: |
+        Asks the leader. Sessions that have ended are left out; so are those of others, unless the caller may read all keys of the
+        namespace. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: session, in: query, description: 'Id of a session; may be repeated', schema: {type: array, maxItems: 100, items: {type: string}}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: When sessions were last kept alive
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignOfLifePage'}
+              example:
+                revision: 42
+                items: [{session: 5f0c2a9be1d34c77, ttl: PT15S, silentFor: PT3S}]
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/sessions:
     get:
       operationId: listSessions
@@ -4837,6 +5051,38 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/counters:
+    get:
+      operationId: listCounters
+      tags: [coordination]
+      summary: The counters of a namespace
+      description: |
+        By name, those that the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: prefix, in: query, description: 'What names begin with', schema: {type: string, maxLength: 128}}
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The counters of a namespace
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CounterPage'}
+              example:
+                revision: 42
+                items: [{namespace: default, name: invoice-number, value: 4882107, revision: 41}]
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/counters/{name}:
     get:
       operationId: getCounter
@@ -4946,6 +5192,38 @@ paths:
         '409': {$ref: '#/components/responses/CounterConflict'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/queues:
+    get:
+      operationId: listQueues
+      tags: [coordination]
+      summary: The queues of a namespace
+      description: |
+        By name, those that the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: prefix, in: query, description: 'What names begin with', schema: {type: string, maxLength: 128}}
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The queues of a namespace
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/QueueStatePage'}
+              example:
+                revision: 42
+                items: [{namespace: default, name: mail-out, size: 912, taken: 0, capacity: 1000, revision: 42, oldestOfferedAt: '2026-01-31T12:00:00Z'}]
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -6507,13 +6785,13 @@ components:
         grayEvent: {$ref: '#/components/schemas/GrayEvent'}
         changeSet: {$ref: '#/components/schemas/ChangeSetSummary'}
         maintenance: {$ref: '#/components/schemas/HostMaintenance'}
-        instance: {$ref: '#/components/schemas/InstanceChange'}
+        instance: {$ref: '#/components/schemas/InstanceHistoryEntry'}
     InstanceChangeKind:
       type: string
       enum: [registered, status, weight, left]
-    InstanceChange:
+    InstanceHistoryEntry:
       type: object
-      required: [at, id, kind, status, source, weight, detail]
+      required: [at, id, kind, status, source, weight, detail, revision]
       properties:
         at: {type: string, format: date-time, description: 'When; of one that left, when the member that answers learned of it'}
         id: {type: string, description: 'Id of the instance'}
@@ -6526,6 +6804,7 @@ components:
         check: {type: string, description: 'The check that it does not pass, absent if that is not the reason'}
         detail: {type: string, description: 'What the check or the operator said, possibly empty'}
         by: {type: string, description: 'The operator who has decided so, absent if nobody has'}
+        revision: {type: integer, format: int64, description: 'Store revision of the change'}
     ServiceHistory:
       type: object
       required: [namespace, name, since, changes]
@@ -6533,7 +6812,7 @@ components:
         namespace: {type: string, description: 'Its namespace'}
         name: {type: string, description: 'Its name'}
         since: {type: string, format: date-time, description: 'No change after this time is missing'}
-        changes: {type: array, items: {$ref: '#/components/schemas/InstanceChange'}, description: 'The newest first, at most 100'}
+        changes: {type: array, items: {$ref: '#/components/schemas/InstanceHistoryEntry'}, description: 'The newest first, at most 100'}
     ServiceDependencies:
       type: object
       required: [namespace, dependencies, complete, unheardMembers]
@@ -6557,6 +6836,27 @@ components:
         session: {type: string, description: 'Id of the session'}
         ttl: {type: string, format: duration, description: 'How long it lives without being kept alive'}
         silentFor: {type: string, format: duration, description: 'For how long it was not kept alive, at most `ttl`; a new leader counts from its election'}
+    QueueStatePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/QueueState'}}
+        nextCursor: {type: string, description: Absent on the last page}
+    CounterPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/Counter'}}
+        nextCursor: {type: string, description: Absent on the last page}
+    SignOfLifePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/SignOfLife'}}
+        nextCursor: {type: string, description: Absent on the last page}
     ServiceSummary:
       type: object
       required: [namespace, name, instances, healthy, protectionActive]
@@ -6891,7 +7191,7 @@ components:
         updatedAt: {type: string, format: date-time}
         drafts: {type: array, items: {$ref: '#/components/schemas/ChangeSetDraft'}}
         verdicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetVerdict'}}
-        publishAt: {type: string, format: date-time, description: When it is published by itself}
+        publishAt: {type: string, format: date-time, description: 'When it is published by itself; in review, only if it is approved before'}
         scheduledBy: {type: string, description: In whose name}
         failure: {type: string, description: Why it could not be published when it was due}
         published: {type: array, items: {$ref: '#/components/schemas/PublishedDraft'}}
@@ -6939,7 +7239,7 @@ components:
       properties:
         action: {$ref: '#/components/schemas/ChangeSetAction', description: Needed}
         comment: {type: string, maxLength: 500, description: 'Why; to approve or reject'}
-        publishAt: {type: string, format: date-time, description: 'At most 366 days ahead; to schedule'}
+        publishAt: {type: string, format: date-time, description: 'At most 366 days ahead; to schedule, or to request a review'}
         items: {type: array, minItems: 1, items: {type: string}, description: 'Names of the items to publish, by default all'}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace asks for, in one line; to publish, for admins of the namespace'}
 

@@ -189,6 +189,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void theOverviewJoinsFeaturesAndKnowsNoHttp() {
+        check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),
+                        in("registry"), in("config.."), in("coordination")))
+                .because("people look at all features at once, and features must not know one another"));
+    }
+
+    @Test
     void outletsOfTheAuditLogKnowSecurityAlone() {
         check(classes().that().resideInAPackage(in("outlet")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("outlet"), in("security"), in("security.audit"), "javax.net.ssl..",

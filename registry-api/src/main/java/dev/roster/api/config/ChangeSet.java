@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt when that was
  * @param drafts what is to be published, ordered by name, without documents
  * @param verdicts what reviewers say of it, in the order of time
- * @param publishAt when it is published by itself, null if it is not
+ * @param publishAt when it is published by itself, null if it is not; in review, only if it is approved before
  * @param scheduledBy who has said so, null if it is not
  * @param failure why it could not be published when it was due, null if that did not happen since it was changed
  * @param published what was published of it

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param action the step
  * @param comment why, to 500 characters; for {@code approve} and {@code reject}
- * @param publishAt when to publish, in the future and at most 366 days ahead; for {@code schedule}
+ * @param publishAt when to publish, in the future and at most 366 days ahead; for {@code schedule}, and for
+ *     {@code request_review} if it is to be scheduled once it is approved
  * @param items which items to publish, null for all; for {@code publish}
  * @param emergency why it cannot wait for the review that the namespace asks for, in one line of 1 to 200 characters; for
  *     {@code publish} by admins of the namespace. Null if it can

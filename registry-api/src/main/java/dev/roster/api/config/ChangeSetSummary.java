@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param author who made it
  * @param updatedAt when it was changed last
  * @param drafts how many items are to be changed
- * @param publishAt when it is published by itself, null if it is not
+ * @param publishAt when it is published by itself, null if it is not; in review, only if it is approved before
  * @param items names of the items that it is to change or has changed; null in answers of older members
  * @param approvals how many reviewers agree; null in answers of older members
  * @param failure why it was not published at its time, null if that did not happen since it was changed

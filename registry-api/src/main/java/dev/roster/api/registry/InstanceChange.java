@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param check the check that it does not pass, null if that is not the reason
  * @param detail what the check or the operator said, possibly empty
  * @param by the operator who has decided so, null if nobody has
+ * @param revision store revision of the change
  */
 public record InstanceChange(Instant at, String id, Kind kind, @Nullable InstanceStatus before, InstanceStatus status,
         StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
-        @Nullable String by) {
+        @Nullable String by, long revision) {
     /** What happened; on the wire in lower case. */
     public enum Kind {
         REGISTERED, STATUS, WEIGHT, LEFT

@@ -38,4 +38,11 @@ public final class InvalidArgumentException extends RuntimeException {
     public String expected() {
         return expected;
     }
+
+    /** Refuses a number that is not between two others, both included. */
+    public static void checkRange(String field, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw new InvalidArgumentException(field, value, least + " to " + most);
+        }
+    }
 }

@@ -9,6 +9,7 @@ import dev.roster.server.registry.EmptyServices;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.InstanceHistory;
 import dev.roster.server.registry.InstanceStates;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
@@ -20,6 +21,7 @@ import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.subscriber.Audience;
+import dev.roster.server.subscriber.Dependencies;
 import dev.roster.server.subscriber.Followers;
 import dev.roster.server.subscriber.Subscribers;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -75,6 +77,22 @@ class RegistryConfiguration {
     @Bean
     HealthSurvey healthSurvey(Store store) {
         return new HealthSurvey(store);
+    }
+
+    @Bean
+    Dependencies dependencies(Subscribers subscribers, HealthSurvey survey, Peers peers) {
+        return new Dependencies(subscribers, survey, peers);
+    }
+
+    /** Its ticker closes it. */
+    @Bean(destroyMethod = "")
+    InstanceHistory instanceHistory(Store store, InstantSource clock) {
+        return new InstanceHistory(store, clock);
+    }
+
+    @Bean
+    Ticker instanceHistoryTicker(InstanceHistory history) {
+        return new Ticker("instance-history-ticker", history::follow, Duration.ofMillis(500), history::close);
     }
 
     @Bean

@@ -28,6 +28,11 @@ final class ConfigKeys {
         return Key.of(DELETED + item);
     }
 
+    /** Returns the range of the deleted items of a namespace whose name begins with a text. */
+    static KeyRange deletions(NamespaceName namespace, String prefix) {
+        return KeyRange.prefix(DELETED + namespace + '/' + prefix);
+    }
+
     static Key staged(ItemKey item) {
         return Key.of(STAGED + item);
     }
@@ -116,7 +121,9 @@ final class ConfigKeys {
 
     /** Reads the key of a current version. */
     static ItemKey readHead(Key key) {
-        return read(key.utf8().substring(HEAD.length()));
+        String text = key.utf8();
+        // The mark of a deletion stands in for the head.
+        return read(text.substring((text.startsWith(DELETED) ? DELETED : HEAD).length()));
     }
 
     /** Reads the key of a version; the number is in the value. */

@@ -10,12 +10,14 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configuration at one revision. Checks no access. May be used by any thread, as long as its view of the store. */
@@ -119,11 +121,26 @@ public final class ConfigView {
      */
     public ItemPage items(NamespaceName namespace, String prefix, @Nullable ItemName after, Predicate<ItemKey> wanted,
             int limit) {
-        KeyRange range = ConfigKeys.heads(namespace, prefix);
-        if (after != null) {
-            KeyRange last = KeyRange.of(ConfigKeys.head(new ItemKey(namespace, after)));
-            range = behind(range, last);
-        }
+        KeyRange all = ConfigKeys.heads(namespace, prefix);
+        return page(after == null ? all : all.after(ConfigKeys.head(new ItemKey(namespace, after))), wanted, limit);
+    }
+
+    /** Lists deleted items in the same way, each with the version that records its deletion. */
+    public ItemPage deletedItems(NamespaceName namespace, String prefix, @Nullable ItemName after,
+            Predicate<ItemKey> wanted, int limit) {
+        KeyRange all = ConfigKeys.deletions(namespace, prefix);
+        return page(after == null ? all : all.after(ConfigKeys.deleted(new ItemKey(namespace, after))), wanted, limit);
+    }
+
+    /** Returns the items of a namespace that were published or deleted last, the last first. */
+    public List<ItemKey> lastChanged(NamespaceName namespace, Predicate<ItemKey> wanted, int limit) {
+        return Stream.of(ConfigKeys.heads(namespace, ""), ConfigKeys.deletions(namespace, ""))
+                .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
+                .sorted(Comparator.comparingLong(head -> -head.modified().value()))
+                .map(head -> ConfigKeys.readHead(head.key())).filter(wanted).limit(limit).toList();
+    }
+
+    private ItemPage page(KeyRange range, Predicate<ItemKey> wanted, int limit) {
         List<KeyValue> heads = heads(range, wanted, limit + 1);
         List<ItemPage.Entry> items = heads.stream().limit(limit)
                 .map(head -> new ItemPage.Entry(ConfigKeys.readHead(head.key()), ReleaseRecord.readEntry(head)))

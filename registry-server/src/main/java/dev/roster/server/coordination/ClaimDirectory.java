@@ -12,7 +12,9 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,18 @@ public final class ClaimDirectory {
             next = first(view, rest, kind, namespace);
         }
         return new ClaimPage(view.revision().value(), lines, false);
+    }
+
+    /** Returns the locks that the caller may read and for which somebody waits, by name. Other locks are not decoded. */
+    public List<ClaimLine> contendedLocks(Caller caller, NamespaceName namespace) {
+        ReadView view = store.view();
+        Map<ClaimTarget, Integer> claims = new LinkedHashMap<>();
+        view.read(CoordinationKeys.all(ClaimKind.LOCK, namespace, ""), Integer.MAX_VALUE).keys()
+                .forEach(stored -> claims.merge(CoordinationKeys.target(ClaimKind.LOCK, namespace, stored.key()), 1,
+                        Integer::sum));
+        return claims.entrySet().stream()
+                .filter(lock -> lock.getValue() > 1 && caller.may(Role.READER, lock.getKey().place()))
+                .map(lock -> ClaimLine.read(view, lock.getKey())).toList();
     }
 
     private static Optional<ClaimTarget> first(ReadView view, KeyRange range, ClaimKind kind,

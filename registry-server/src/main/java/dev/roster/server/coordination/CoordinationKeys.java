@@ -71,6 +71,23 @@ final class CoordinationKeys {
         return KeyRange.prefix(ROOT + "counters/" + namespace + '/');
     }
 
+    /** Returns the range of the counters of a namespace whose name begins with a text. */
+    static KeyRange counters(NamespaceName namespace, String prefix) {
+        return KeyRange.prefix(ROOT + "counters/" + namespace + '/' + prefix);
+    }
+
+    /** Returns the range of the queues of a namespace whose name begins with a text, with their items. */
+    static KeyRange queues(NamespaceName namespace, String prefix) {
+        return KeyRange.prefix(ROOT + "queues/" + namespace + '/' + prefix);
+    }
+
+    /** Reads of which counter or queue a key is. */
+    static ObjectName name(Key key) {
+        String text = key.utf8();
+        int end = text.indexOf(BEFORE_CLAIM);
+        return new ObjectName(text.substring(text.lastIndexOf('/') + 1, end < 0 ? text.length() : end));
+    }
+
     /** Returns the key that says what holds of a queue as a whole, which comes before those of its items. */
     static Key definition(QueueKey queue) {
         return Key.of(prefix("queues/", queue));

@@ -8,9 +8,12 @@ import dev.roster.server.coordination.CoordinationException.TooManyCountersExcep
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -24,6 +27,7 @@ import dev.roster.server.store.ValueWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Counters of 64 bits that all programs share. May be used by any thread; changes wait for the store. */
 public final class Counters {
@@ -45,6 +49,23 @@ public final class Counters {
     public Counted get(Caller caller, CounterKey counter) {
         caller.require(Role.READER, counter.place());
         return read(counter, store.view().find(CoordinationKeys.of(counter)));
+    }
+
+    /**
+     * Lists the counters that the caller may read, by name.
+     *
+     * @param prefix what names must begin with, possibly empty
+     * @param from where the page begins, null for the first page
+     */
+    public Slice<Counted> list(Caller caller, NamespaceName namespace, String prefix, int limit,
+            Slice.@Nullable Position from) {
+        NamedObjects counters = new NamedObjects(namespace,
+                CoordinationKeys.counters(namespace, NamePrefix.check(prefix)),
+                name -> KeyRange.of(CoordinationKeys.of(new CounterKey(namespace, name))));
+        return counters.list(store, caller, limit, from, (view, name) -> {
+            CounterKey counter = new CounterKey(namespace, name);
+            return read(counter, view.find(CoordinationKeys.of(counter)));
+        });
     }
 
     /**

@@ -1,12 +1,15 @@
 package dev.roster.server.coordination;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.CoordinationException.CoordinationContendedException;
 import dev.roster.server.coordination.CoordinationException.ItemNotTakenException;
 import dev.roster.server.coordination.CoordinationException.QueueFullException;
 import dev.roster.server.coordination.CoordinationException.SessionNotFoundException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -253,11 +256,29 @@ public final class Queues {
     /** Tells how full a queue is, as this member's replica shows it. One that nobody has made is empty. */
     public QueueLoad get(Caller caller, QueueKey queue) {
         caller.require(Role.READER, queue.place());
-        ReadView view = store.view();
+        return load(store.view(), queue);
+    }
+
+    /**
+     * Lists the queues that the caller may read, by name.
+     *
+     * @param prefix what names must begin with, possibly empty
+     * @param from where the page begins, null for the first page
+     */
+    public Slice<QueueLoad> list(Caller caller, NamespaceName namespace, String prefix, int limit,
+            Slice.@Nullable Position from) {
+        NamedObjects queues = new NamedObjects(namespace, CoordinationKeys.queues(namespace, NamePrefix.check(prefix)),
+                name -> CoordinationKeys.all(new QueueKey(namespace, name)));
+        return queues.list(store, caller, limit, from, (view, name) -> load(view, new QueueKey(namespace, name)));
+    }
+
+    private static QueueLoad load(ReadView view, QueueKey queue) {
+        Instant oldest = view.read(CoordinationKeys.items(queue), 1).keys().stream().findFirst()
+                .map(stored -> QueuedItem.read(queue, stored).offeredAt()).orElse(null);
         int capacity = view.find(CoordinationKeys.definition(queue)).map(QueueDefinition::read)
                 .map(QueueDefinition::capacity).orElse(0);
         return new QueueLoad(queue, (int) view.count(CoordinationKeys.items(queue)),
-                (int) view.count(CoordinationKeys.takings(queue)), capacity, view.revision().value());
+                (int) view.count(CoordinationKeys.takings(queue)), capacity, view.revision().value(), oldest);
     }
 
     /**
@@ -279,8 +300,10 @@ public final class Queues {
      * @param taken how many are taken and not acknowledged
      * @param capacity how many it may hold
      * @param revision the store revision that this shows
+     * @param oldestOfferedAt when the oldest item was offered, null if there is none
      */
-    public record QueueLoad(QueueKey queue, int size, int taken, int capacity, long revision) {}
+    public record QueueLoad(QueueKey queue, int size, int taken, int capacity, long revision,
+            @Nullable Instant oldestOfferedAt) {}
 
     /**
      * What holds of a queue as a whole.

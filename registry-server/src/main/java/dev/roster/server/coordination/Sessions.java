@@ -5,8 +5,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.CoordinationException.SessionNotFoundException;
 import dev.roster.server.coordination.CoordinationException.TooManySessionsException;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
@@ -16,6 +16,7 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OperationResult.KeysRead;
@@ -26,7 +27,9 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -48,6 +51,9 @@ public final class Sessions {
 
     /** Longest time to live: so long may a lock be held by nobody. */
     public static final Duration MAX_TTL = Duration.ofHours(1);
+
+    /** Most sessions whose signs of life are asked for at once: each is a question to the leader. */
+    private static final int MAX_SIGNS = 100;
 
     private final Store store;
     private final InstantSource clock;
@@ -139,6 +145,29 @@ public final class Sessions {
         KeysRead read = view.read(from == null ? all : all.after(CoordinationKeys.of(namespace, from.after())), limit);
         return new SessionPage(view.revision().value(),
                 read.keys().stream().map(stored -> OpenSession.read(namespace, stored)).toList(), read.more());
+    }
+
+    /**
+     * Asks the leader for how long sessions were not kept alive. It has their deadlines anyway, so a keep-alive costs no more for this.
+     *
+     * @return in the order asked for; without those that have ended, and those of others unless the caller may list sessions
+     */
+    public Map<OpenSession, Duration> silences(Caller caller, NamespaceName namespace, List<SessionId> ids) {
+        caller.requireSomewhere(Role.READER, namespace, Kind.KEYS);
+        if (ids.size() > MAX_SIGNS) {
+            throw new InvalidArgumentException("session", ids.size() + " sessions",
+                    "at most " + MAX_SIGNS + " sessions");
+        }
+        boolean seesAll = caller.may(Role.READER, Place.every(Kind.KEYS, namespace));
+        ReadView view = store.view();
+        Map<OpenSession, CompletableFuture<Optional<Lease.LeaseStatus>>> asked = new LinkedHashMap<>();
+        ids.stream().distinct().flatMap(id -> find(view, namespace, id).stream())
+                .filter(session -> seesAll || session.owner().equals(caller.name()))
+                .forEach(session -> asked.put(session, store.leaseStatus(session.id().lease())));
+        Map<OpenSession, Duration> silences = new LinkedHashMap<>();
+        asked.forEach((session, answer) -> Outcome.await(answer).ifPresent(status -> silences.put(session,
+                Duration.ofMillis(Math.max(0, session.ttl().minus(status.remaining()).toMillis())))));
+        return silences;
     }
 
     /** Returns a session, from this member's replica if that has it, and otherwise asking the others. */

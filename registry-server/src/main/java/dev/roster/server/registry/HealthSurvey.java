@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class HealthSurvey {
 
     /** Most namespaces of which the judgement is kept; it takes less memory than the services themselves. */
-    private static final int MAX_NAMESPACES = 100;
+    private static final int MAX_NAMESPACES = 1000;
 
     private final Store store;
     private final Map<NamespaceName, Survey> surveys = new LinkedHashMap<>(16, 0.75f, true) {
@@ -50,6 +50,16 @@ public final class HealthSurvey {
     /** Returns the services that need attention, the worst first: to a limit, and how many there are. */
     public Listing worst(Caller caller, NamespaceName namespace, int limit) {
         return list(caller, namespace, new HealthQuestion("", Need.ATTENTION, null, false), limit, null);
+    }
+
+    /** Returns all services, the worst first and otherwise by name. Checks no access. */
+    public List<ServiceHealth> byNeed(NamespaceName namespace) {
+        return survey(namespace).byNeed();
+    }
+
+    /** Returns all services by name. Checks no access. */
+    public List<ServiceHealth> byName(NamespaceName namespace) {
+        return survey(namespace).byName();
     }
 
     /**
@@ -96,7 +106,7 @@ public final class HealthSurvey {
                 owners.merge(owner, 1, Integer::sum);
             }
         }
-        return ServiceJudge.spread(owners);
+        return Spread.of(owners);
     }
 
     /** What was found in a namespace at a revision. */

@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.registry.Concern.Need;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param changedAt when something about it changed last, as far as what is there tells; null if nothing does
  * @param owner who answers for it, null if that was not said
  * @param words what a search looks at, in lower case
+ * @param addresses what a search for instances looks at
  */
 public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int instances, int healthy, Spread versions,
-        Spread zones, @Nullable Instant changedAt, @Nullable String owner, String words) {
+        Spread zones, @Nullable Instant changedAt, @Nullable String owner, String words, InstanceAddresses addresses) {
 
     /** Returns whether it needs somebody. */
     public Need need() {
@@ -39,6 +41,13 @@ public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int insta
 
         public Spread {
             most = List.copyOf(most);
+        }
+
+        /** Returns the most frequent values; those that are as frequent are in the order of the map. */
+        public static Spread of(Map<String, Integer> counts) {
+            return new Spread(counts.size(), counts.entrySet().stream()
+                    .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_PARTS)
+                    .map(entry -> new Part(entry.getKey(), entry.getValue())).toList());
         }
 
         /**

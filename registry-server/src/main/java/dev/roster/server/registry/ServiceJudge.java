@@ -26,9 +26,10 @@ final class ServiceJudge {
         int healthy = (int) instances.stream().filter(instance -> instance.status().isHealthy()).count();
         Map<String, Integer> versions = count(instances, SharedTrait.Kind.VERSION);
         String owner = service.definition().owner();
-        return new ServiceHealth(service.key(), concern(service, healthy), instances.size(), healthy, spread(versions),
-                spread(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
-                words(service.key(), owner, versions));
+        return new ServiceHealth(service.key(), concern(service, healthy), instances.size(), healthy,
+                Spread.of(versions),
+                Spread.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
+                words(service.key(), owner, versions), InstanceAddresses.of(instances));
     }
 
     private static @Nullable Concern concern(RegisteredService service, int healthy) {
@@ -89,7 +90,8 @@ final class ServiceJudge {
                 kind.need() == Concern.Need.ATTENTION ? shared(concerned, all) : List.of());
     }
 
-    private record Reason(@Nullable String check, String detail, @Nullable String by) {}
+    /** Why an instance is as it is: the check that it does not pass, or who has decided so, and what they said. */
+    record Reason(@Nullable String check, String detail, @Nullable String by) {}
 
     private static Reason mostFrequent(List<RegisteredInstance> concerned) {
         Map<Reason, Integer> reasons = new HashMap<>();
@@ -103,7 +105,7 @@ final class ServiceJudge {
         return most;
     }
 
-    private static Reason reason(RegisteredInstance instance) {
+    static Reason reason(RegisteredInstance instance) {
         HostMaintenance maintenance = instance.interventions().maintenance();
         if (maintenance != null) {
             return new Reason(null, maintenance.reason(), maintenance.by());
@@ -158,13 +160,6 @@ final class ServiceJudge {
             }
         }
         return counts;
-    }
-
-    /** Returns the most frequent values; those that are as frequent are in the order of the map. */
-    static Spread spread(Map<String, Integer> counts) {
-        return new Spread(counts.size(), counts.entrySet().stream()
-                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(Spread.MAX_PARTS)
-                .map(entry -> new Spread.Part(entry.getKey(), entry.getValue())).toList());
     }
 
     private static @Nullable Instant changedAt(RegisteredService service) {

@@ -1,5 +1,6 @@
 package dev.roster.server.subscriber;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Revision;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +185,12 @@ public final class Subscribers {
             forgetOld();
         }
         return followers.getOrDefault(service, Set.of()).stream().map(Connection::show).toList();
+    }
+
+    /** Returns the services of a namespace that are followed, by name. */
+    List<ServiceKey> followed(NamespaceName namespace) {
+        return followers.keySet().stream().filter(service -> service.namespace().equals(namespace))
+                .sorted(Comparator.comparing(ServiceKey::name)).toList();
     }
 
     /** Returns how many streams follow a service. */

@@ -1,5 +1,10 @@
 package dev.roster.server.coordination;
 
+import dev.roster.server.coordination.ObjectName;
+import dev.roster.server.coordination.QueueKey;
+import dev.roster.server.coordination.QueuedItem;
+import dev.roster.server.coordination.Queues;
+import dev.roster.server.coordination.SessionId;
 import static dev.roster.server.coordination.CoordinationFixture.APPLICATION;
 import static dev.roster.server.coordination.CoordinationFixture.EDITOR;
 import static dev.roster.server.coordination.CoordinationFixture.READER;
@@ -51,7 +56,8 @@ class QueuesTest {
         assertThat(first.session()).isEqualTo(session);
         assertThat(take(session)).isEmpty();
         assertThat(queues.get(READER, MAILS)).isEqualTo(
-                new QueueLoad(MAILS, 2, 2, Queues.DEFAULT_CAPACITY, coordination.local.revision()));
+                new QueueLoad(MAILS, 2, 2, Queues.DEFAULT_CAPACITY, coordination.local.revision(),
+                        coordination.local.clock.instant()));
         queues.acknowledge(APPLICATION, MAILS, first.id(), session);
         assertThat(queues.get(READER, MAILS).size()).isOne();
     }

@@ -1,17 +1,13 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.config.AdoptionOverview;
-import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.LabelCount;
-import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.delivery.Adoption;
 import dev.roster.server.config.delivery.AdoptionPage;
 import dev.roster.server.config.delivery.AdoptionQuery;
-import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoption.Status;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.feed.ReadFence;
@@ -77,7 +73,7 @@ final class AdoptionController {
         dev.roster.server.config.delivery.ItemClients.Named found = clients.list(caller, key, contains, version, limit);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(new ItemClients(key.namespace().value(), key.name().value(), found.version(), found.clients(),
-                        found.named().stream().map(DeliveryController::client).toList(), found.complete()));
+                        found.named().stream().map(AdoptionRecords::client).toList(), found.complete()));
     }
 
     private static <E extends Enum<E>> E choice(String parameter, String text, Class<E> type) {
@@ -92,20 +88,10 @@ final class AdoptionController {
     }
 
     private static AdoptionOverview overview(AdoptionPage page) {
-        return new AdoptionOverview(page.revision(), page.items().stream().map(AdoptionController::summary).toList(),
+        return new AdoptionOverview(page.revision(), page.items().stream().map(AdoptionRecords::summary).toList(),
                 page.count(Status.FAILED), page.count(Status.CHANGING), page.count(Status.APPLIED),
                 page.count(Status.UNUSED),
                 page.labels().stream().map(label -> new LabelCount(label.key(), label.value(), label.items())).toList(),
                 page.complete());
-    }
-
-    private static AdoptionSummary summary(ItemAdoption one) {
-        ReleaseEntry current = one.current();
-        Adoption.Client example = one.example();
-        return new AdoptionSummary(one.item().namespace().value(), one.item().name().value(),
-                ConfigRecords.format(current.format()), current.version(), current.comment(), current.publishedAt(),
-                current.publishedBy(), one.gray().isPresent() ? one.gray().getAsLong() : null, one.details().owner(),
-                one.details().labels(), AdoptionSummary.Status.valueOf(one.status().name()), one.clients(), one.well(),
-                one.failed(), example == null ? null : DeliveryController.client(example));
     }
 }

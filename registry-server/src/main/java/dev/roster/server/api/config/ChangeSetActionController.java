@@ -60,7 +60,7 @@ final class ChangeSetActionController {
     private dev.roster.server.config.changeset.ChangeSet act(Caller caller, ChangeSetKey key, long seen,
             ChangeSetActionRequest request) {
         return switch (request.action()) {
-            case REQUEST_REVIEW -> reviews.request(caller, key, seen);
+            case REQUEST_REVIEW -> reviews.request(caller, key, seen, request.publishAt());
             case APPROVE -> reviews.approve(caller, key, seen, request.comment());
             case REJECT -> reviews.reject(caller, key, seen, request.comment());
             case REOPEN -> reviews.reopen(caller, key, seen);

@@ -4,7 +4,9 @@ import dev.roster.api.Page;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSets;
@@ -12,6 +14,7 @@ import dev.roster.server.config.changeset.ChangeSets.ChangeSetPage;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.PageQuery;
@@ -28,6 +31,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The change sets of a namespace. */
@@ -59,14 +63,20 @@ final class ChangeSetController {
 
     @GetMapping
     @RequiresRole(Role.READER)
-    ResponseEntity<Page<ChangeSetSummary>> list(Caller caller, @PathVariable String namespace, PageQuery query,
+    ResponseEntity<Page<ChangeSetSummary>> list(Caller caller, @PathVariable String namespace,
+            @RequestParam(defaultValue = "false") boolean pending,
+            @RequestParam(required = false) @Nullable String item,
+            PageQuery query,
             ReadOptions options) {
         NamespaceName where = new NamespaceName(namespace);
         ChangeSetPage.Position from = position(query.cursor());
         fence.await(options.linearizable(), from == null
                 ? options.minRevision()
                 : Math.max(from.revision(), options.minRevision()));
-        ChangeSetPage page = sets.list(caller, where, query.limit(), from);
+        ItemName changed = item == null ? null : new ItemName(item);
+        ChangeSetPage page = sets.list(caller, where,
+                set -> !(pending && set.status().isFinal()) && (changed == null || set.items().contains(changed)),
+                query.limit(), from);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(page.revision()))
                 .body(new Page<>(page.revision(), page.sets().stream().map(ChangeSetRecords::summary).toList(),

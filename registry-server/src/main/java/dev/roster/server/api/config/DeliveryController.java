@@ -3,9 +3,10 @@ package dev.roster.server.api.config;
 import dev.roster.api.config.BindingError;
 import dev.roster.api.config.ConfigAdoption;
 import dev.roster.api.config.DeliveryReportRequest;
-import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.api.config.PendingClient;
+import dev.roster.server.api.wire.AdoptionRecords;
+import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
@@ -136,19 +137,6 @@ final class DeliveryController {
     private static PendingClient pending(Adoption.Client pending) {
         ItemReport report = pending.report();
         return new PendingClient(pending.client().value(), pending.application(), report.fetched(), report.applied(),
-                errors(report), pending.reportedAt());
-    }
-
-    /** Returns what an application says of an item. */
-    static ItemClient client(Adoption.Client client) {
-        ItemReport report = client.report();
-        return new ItemClient(client.client().value(), client.application(), report.fetched(), report.applied(),
-                errors(report), client.reportedAt());
-    }
-
-    private static List<BindingError> errors(ItemReport report) {
-        return report.errors().stream()
-                .map(error -> new BindingError(error.property().isEmpty() ? null : error.property(), error.message()))
-                .toList();
+                AdoptionRecords.errors(report), pending.reportedAt());
     }
 }

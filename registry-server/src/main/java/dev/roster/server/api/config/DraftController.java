@@ -4,6 +4,7 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.DraftRequest;
+import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;

@@ -2,7 +2,6 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.config.ConfigComparison;
 import dev.roster.api.config.ConfigDifference;
-import dev.roster.api.config.ConfigHit;
 import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
@@ -10,7 +9,6 @@ import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.effective.Comparison;
-import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.effective.EffectiveConfig.ConditionalDocument;
 import dev.roster.server.config.effective.EffectiveConfig.Origin;
 import dev.roster.server.config.effective.EffectiveConfigs;
@@ -52,11 +50,6 @@ final class EffectiveRecords {
                                 optional(one.to(), wanted)))
                         .toList(),
                 comparison.same(), comparison.complete());
-    }
-
-    static ConfigHit hit(SearchPage.Hit hit) {
-        return new ConfigHit(hit.item().namespace().value(), hit.item().name().value(), hit.version(), hit.line(),
-                hit.text(), hit.path(), hit.value());
     }
 
     /** What is still encrypted here is masked, unless that is asked for: it comes decrypted for those who may read it. */

@@ -4,6 +4,7 @@ import dev.roster.api.Page;
 import dev.roster.api.config.GrayActionRequest;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
+import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Publication;

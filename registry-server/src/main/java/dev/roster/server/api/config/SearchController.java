@@ -2,7 +2,8 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.Page;
 import dev.roster.api.config.ConfigHit;
-import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.api.wire.SearchCursor;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
@@ -10,10 +11,8 @@ import dev.roster.server.config.effective.SearchQuery;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.Cursor;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -45,38 +44,14 @@ final class SearchController {
             ReadOptions options) {
         SearchQuery wanted = new SearchQuery(namespace == null ? null : new NamespaceName(namespace), text, path,
                 ClientParameters.labels("label", labels));
-        SearchPage.Position from = position(query.cursor());
+        SearchPage.Position from = SearchCursor.position(query.cursor());
         fence.await(options.linearizable(), from == null
                 ? options.minRevision()
                 : Math.max(from.revision(), options.minRevision()));
         SearchPage page = search.search(caller, wanted, query.limit(), from);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(page.revision()))
-                .body(new Page<>(page.revision(), page.hits().stream().map(EffectiveRecords::hit).toList(),
-                        next(page.next())));
-    }
-
-    private static SearchPage.@Nullable Position position(@Nullable Cursor cursor) {
-        if (cursor == null) {
-            return null;
-        }
-        String[] parts = cursor.after().split("/", -1);
-        try {
-            if (parts.length == 3) {
-                int skip = Integer.parseUnsignedInt(parts[2]);
-                return new SearchPage.Position(cursor.revision(), ConfigController.key(parts[0], parts[1]), skip);
-            }
-        } catch (NumberFormatException | InvalidArgumentException e) {
-            throw refused(cursor);
-        }
-        throw refused(cursor);
-    }
-
-    private static ProblemException refused(Cursor cursor) {
-        return ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
-    }
-
-    private static @Nullable String next(SearchPage.@Nullable Position next) {
-        return next == null ? null : new Cursor(next.revision(), next.item() + "/" + next.skip()).encode();
+                .body(new Page<>(page.revision(), page.hits().stream().map(ConfigRecords::hit).toList(),
+                        SearchCursor.next(page.next())));
     }
 }

@@ -5,6 +5,7 @@ import dev.roster.api.coordination.Claim;
 import dev.roster.api.coordination.ClaimQueue;
 import dev.roster.api.coordination.ClaimRequest;
 import dev.roster.api.coordination.ClaimSummary;
+import dev.roster.server.api.wire.CoordinationRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.ClaimDirectory;
@@ -22,6 +23,7 @@ import dev.roster.server.coordination.SessionId;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.EntityTags;
 import dev.roster.server.web.PageQuery;
@@ -149,7 +151,7 @@ final class ClaimAnswers {
                                 : null));
     }
 
-    private static ClaimPage.@Nullable Position position(@Nullable Cursor cursor) {
+    static ClaimPage.@Nullable Position position(@Nullable Cursor cursor) {
         if (cursor == null) {
             return null;
         }

@@ -3,6 +3,7 @@ package dev.roster.server.api.coordination;
 import dev.roster.api.coordination.Counter;
 import dev.roster.api.coordination.CounterAddRequest;
 import dev.roster.api.coordination.CounterRequest;
+import dev.roster.server.api.wire.CoordinationRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.Counters;
 import dev.roster.server.coordination.Counters.Counted;
@@ -87,8 +88,7 @@ final class CounterController {
 
     private static ResponseEntity<Counter> answer(Counted counted, long revision) {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
-                .body(new Counter(counted.key().namespace().value(), counted.key().name().value(), counted.value(),
-                        counted.revision()));
+                .body(CoordinationRecords.counter(counted));
     }
 
     private static CounterKey key(String namespace, String name) {

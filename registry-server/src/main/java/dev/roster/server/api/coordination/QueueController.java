@@ -5,6 +5,7 @@ import dev.roster.api.coordination.QueueOfferRequest;
 import dev.roster.api.coordination.QueueState;
 import dev.roster.api.coordination.QueueTakeRequest;
 import dev.roster.api.coordination.QueueTaken;
+import dev.roster.server.api.wire.CoordinationRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.ObjectName;
 import dev.roster.server.coordination.QueueKey;
@@ -53,7 +54,7 @@ final class QueueController {
         fence.await(options.linearizable(), options.minRevision());
         QueueLoad load = queues.get(caller, key(namespace, name));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(load.revision()))
-                .body(new QueueState(namespace, name, load.size(), load.taken(), load.capacity(), load.revision()));
+                .body(CoordinationRecords.state(load));
     }
 
     @PostMapping(path = "/items", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -6,6 +6,7 @@ import dev.roster.api.coordination.ClaimQueue;
 import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.coordination.LimitRequest;
 import dev.roster.api.coordination.PermitRequest;
+import dev.roster.server.api.wire.CoordinationRecords;
 import dev.roster.server.coordination.ClaimLine;
 import dev.roster.server.coordination.ClaimTarget;
 import dev.roster.server.coordination.ClaimTarget.ClaimKind;

@@ -2,6 +2,7 @@ package dev.roster.server.api.wire;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigHint;
+import dev.roster.api.config.ConfigHit;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ConfigVersion;
@@ -12,6 +13,7 @@ import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.format.DocumentFlaw;
 import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
@@ -97,5 +99,11 @@ public final class ConfigRecords {
             case XML -> DocumentFormat.XML;
             case TEXT -> DocumentFormat.TEXT;
         };
+    }
+
+    /** Returns what a search has found in a document. */
+    public static ConfigHit hit(SearchPage.Hit hit) {
+        return new ConfigHit(hit.item().namespace().value(), hit.item().name().value(), hit.version(), hit.line(),
+                hit.text(), hit.path(), hit.value());
     }
 }

@@ -8,6 +8,7 @@ import dev.roster.api.registry.GrpcProbe;
 import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.HttpProbe;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceChange;
 import dev.roster.api.registry.InstanceName;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceStatus;
@@ -20,6 +21,7 @@ import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.registry.StatusSource;
 import dev.roster.api.registry.TcpProbe;
 import dev.roster.api.registry.WeightedInstance;
+import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckTls;
@@ -203,7 +205,18 @@ public final class RegistryRecords {
                         schedule.failures(), deregisterAfter, status, state.output(), state.since());
     }
 
-    private static InstanceStatus status(dev.roster.server.registry.InstanceStatus status) {
+    /** Returns what happened to an instance. */
+    public static InstanceChange change(dev.roster.server.registry.InstanceChange change) {
+        dev.roster.server.registry.InstanceStatus before = change.before();
+        return new InstanceChange(change.at(), change.key().id().value(),
+                InstanceChange.Kind.valueOf(change.kind().name()),
+                before == null ? null : status(before), status(change.status()), source(change.source()),
+                change.weight(),
+                change.version(), change.check(), change.detail(), change.by(), change.revision());
+    }
+
+    /** Returns a status. */
+    public static InstanceStatus status(dev.roster.server.registry.InstanceStatus status) {
         return switch (status) {
             case UP -> InstanceStatus.UP;
             case WARNING -> InstanceStatus.WARNING;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt when that was
  * @param drafts what is to be published, ordered by item, without documents
  * @param verdicts what reviewers say of it as it is, the latest of each, in the order of time
- * @param schedule when it is published by itself, null unless its status is {@code SCHEDULED}
+ * @param schedule when it is published by itself, null unless its status is {@code SCHEDULED} or {@code IN_REVIEW}; in review it
+ *     is not due yet, whatever the time
  * @param failure why it could not be published when it was due, null if that did not happen since it was changed
  * @param published what was published of it
  */
@@ -92,6 +94,12 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
         return drafts.stream().filter(draft -> draft.item().equals(item)).findFirst();
     }
 
+    /** Returns the items that it is to change, and those that it has changed. */
+    public List<ItemName> items() {
+        return Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
+                .distinct().toList();
+    }
+
     /** Returns the names of all who had a part in what is to be published. */
     Set<String> writers() {
         Set<String> writers = new HashSet<>();
@@ -122,8 +130,9 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 schedule, failure, published);
     }
 
-    ChangeSet withSchedule(Schedule next) {
-        return new ChangeSet(key, number, about, status, author, createdAt, updatedBy, updatedAt, drafts, verdicts, next,
+    ChangeSet withSchedule(@Nullable Schedule next) {
+        return new ChangeSet(key, number, about, status, author, createdAt, updatedBy, updatedAt, drafts, verdicts,
+                next,
                 failure, published);
     }
 
@@ -157,7 +166,8 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 throw new InvalidArgumentException("title", title, "1 to " + MAX_TITLE + " characters");
             }
             if (description != null && (description.length() > MAX_DESCRIPTION || !isUnicode(description))) {
-                throw new InvalidArgumentException("description", description, "at most " + MAX_DESCRIPTION + " characters");
+                throw new InvalidArgumentException("description", description,
+                        "at most " + MAX_DESCRIPTION + " characters");
             }
         }
 

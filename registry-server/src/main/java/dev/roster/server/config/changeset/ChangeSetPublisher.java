@@ -148,27 +148,35 @@ public final class ChangeSetPublisher {
     }
 
     /**
-     * Sees to it that a change set which is open or approved is published at a time, in the name of the caller.
+     * Sees to it that a change set which is open or approved is published at a time, in the name of the caller. One in review stays
+     * there, and keeps the time until it is approved.
      *
      * @param at in the future, at most {@link #MAX_AHEAD}; rounded up to whole seconds
      * @throws ChangeSetException if it is not as expected, in another state or not approved
      */
     public ChangeSet schedule(Caller caller, ChangeSetKey key, long expectedNumber, Instant at) {
         Instant now = clock.instant();
+        Schedule schedule = checkedSchedule(caller, at, now);
+        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
+            if (set.status() == Status.IN_REVIEW) {
+                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule));
+            }
+            ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open, in review or approved");
+            requireDrafts(set);
+            requireApproved(NamespaceRules.read(view, key.namespace()), set);
+            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now);
+        });
+    }
+
+    /** Returns a schedule in the name of the caller, if the time and the caller are fit for one. */
+    static Schedule checkedSchedule(Caller caller, Instant at, Instant now) {
         if (!at.isAfter(now) || at.isAfter(now.plus(MAX_AHEAD))) {
             throw new InvalidArgumentException("publishAt", at,
                     "a time after now and at most " + MAX_AHEAD.toDays() + " days ahead");
         }
         caller.requireKnownLater();
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
-        Schedule schedule = new Schedule(second.equals(at) ? second : second.plusSeconds(1), caller.name());
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open or approved");
-            requireDrafts(set);
-            requireApproved(NamespaceRules.read(view, key.namespace()), set);
-            return ChangeSetUpdate.of(set.with(Status.SCHEDULED, caller.name(), now).withSchedule(schedule),
-                    new PutKey(ChangeSetKeys.due(schedule.at(), key), ChangeSetRecord.writeNumber(key.id())));
-        });
+        return new Schedule(second.equals(at) ? second : second.plusSeconds(1), caller.name());
     }
 
     /** Returns change sets that are due as far as this member's replica shows, the first first. */
@@ -192,7 +200,7 @@ public final class ChangeSetPublisher {
     Optional<ChangeSet> publishDue(Caller author, ChangeSetKey key) {
         ChangeSet seen = store.view().find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read).orElse(null);
         Schedule schedule = seen == null ? null : seen.schedule();
-        if (seen == null || schedule == null) {
+        if (seen == null || schedule == null || seen.status() != Status.SCHEDULED) {
             return Optional.empty();
         }
         try {
@@ -274,7 +282,7 @@ public final class ChangeSetPublisher {
     }
 
     private static void requireDue(ChangeSet set, Schedule schedule) {
-        if (!schedule.equals(set.schedule())) {
+        if (set.status() != Status.SCHEDULED || !schedule.equals(set.schedule())) {
             throw new ChangeSetMismatchException(set.key(), set.number());
         }
     }

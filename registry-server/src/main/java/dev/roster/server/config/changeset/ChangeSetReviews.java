@@ -30,7 +30,7 @@ public final class ChangeSetReviews {
     /**
      * Makes the reviews.
      *
-     * @param clock tells when something was done; nothing is decided by it
+     * @param clock tells when something was done, and whether the time to publish has passed during a review
      */
     public ChangeSetReviews(Store store, InstantSource clock) {
         this.store = store;
@@ -39,16 +39,29 @@ public final class ChangeSetReviews {
 
     /** Asks for review of an open change set with a draft at least. */
     public ChangeSet request(Caller caller, ChangeSetKey key, long expectedNumber) {
+        return request(caller, key, expectedNumber, null);
+    }
+
+    /**
+     * Does the same, and says when it is to be published once it is approved, in the name of the caller.
+     *
+     * @param publishAt as for {@link ChangeSetPublisher#schedule}; null to leave that open
+     */
+    public ChangeSet request(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable Instant publishAt) {
+        ChangeSet.Schedule schedule = publishAt == null
+                ? null
+                : ChangeSetPublisher.checkedSchedule(caller, publishAt, clock.instant());
         return move(caller, key, expectedNumber, Set.of(Status.OPEN), "open, with a draft", (set, now) -> {
             if (set.drafts().isEmpty()) {
                 throw new ChangeSetStateException(key, set.status(), "open, with a draft");
             }
-            return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of());
+            return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of()).withSchedule(schedule);
         });
     }
 
     /**
-     * Approves of a change set in review. With as many approvals as the namespace asks for it is approved.
+     * Approves of a change set in review. With as many approvals as the namespace asks for it is approved, or scheduled if it has a
+     * time that is still to come.
      *
      * @param comment why, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if not said
      * @throws OwnApprovalException if the caller wrote part of it and the namespace does not allow that
@@ -65,10 +78,27 @@ public final class ChangeSetReviews {
             Instant now = clock.instant();
             List<Verdict> verdicts = verdicts(set, new Verdict(caller.name(), true, comment, now));
             ChangeSet judged = set.withVerdicts(verdicts);
-            Status next = judged.approvals(rules.ownApproval()) >= rules.approvals() ? Status.APPROVED : Status.IN_REVIEW;
-            return new ChangeSetUpdate(judged.with(next, caller.name(), now),
-                    List.of(NamespaceRules.unchanged(view, key.namespace())), List.of());
+            ChangeSetUpdate update = judged.approvals(rules.ownApproval()) >= rules.approvals()
+                    ? approved(judged, caller.name(), now)
+                    : ChangeSetUpdate
+                            .of(judged.with(Status.IN_REVIEW, caller.name(), now).withSchedule(set.schedule()));
+            return new ChangeSetUpdate(update.next(), List.of(NamespaceRules.unchanged(view, key.namespace())),
+                    update.further());
         });
+    }
+
+    /** What was meant for the night must not go live in the morning because a reviewer was late. */
+    private static ChangeSetUpdate approved(ChangeSet set, String by, Instant now) {
+        ChangeSet.Schedule schedule = set.schedule();
+        if (schedule == null) {
+            return ChangeSetUpdate.of(set.with(Status.APPROVED, by, now));
+        }
+        if (!schedule.at().isAfter(now)) {
+            return ChangeSetUpdate.of(set.with(Status.APPROVED, by, now)
+                    .withFailure(
+                            "it was still in review at " + schedule.at() + "; publish it now, or choose another time"));
+        }
+        return ChangeSetUpdate.scheduled(set, schedule, by, now);
     }
 
     /**
@@ -99,7 +129,8 @@ public final class ChangeSetReviews {
             further.add(new DeleteKeys(ChangeSetKeys.open(key)));
             further.add(new DeleteKeys(ChangeSetKeys.drafts(key)));
             return new ChangeSetUpdate(
-                    set.with(Status.ABANDONED, caller.name(), clock.instant()).withDrafts(List.of()), List.of(), further);
+                    set.with(Status.ABANDONED, caller.name(), clock.instant()).withDrafts(List.of()), List.of(),
+                    further);
         });
     }
 

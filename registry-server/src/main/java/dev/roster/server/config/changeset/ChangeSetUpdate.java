@@ -2,14 +2,12 @@ package dev.roster.server.config.changeset;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
-import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyValue;
@@ -20,11 +18,11 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A change of one change set, decided from what is there.
@@ -42,6 +40,12 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
 
     static ChangeSetUpdate of(ChangeSet next, Operation... further) {
         return new ChangeSetUpdate(next, List.of(), List.of(further));
+    }
+
+    /** Returns what makes a change set due at a time. */
+    static ChangeSetUpdate scheduled(ChangeSet set, ChangeSet.Schedule schedule, String by, Instant now) {
+        return of(set.with(ChangeSet.Status.SCHEDULED, by, now).withSchedule(schedule),
+                new PutKey(ChangeSetKeys.due(schedule.at(), set.key()), ChangeSetRecord.writeNumber(set.key().id())));
     }
 
     /**
@@ -93,8 +97,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
 
     /** Tells whether somebody may do something to every item in a change set. */
     static boolean mayAll(Caller caller, Role needed, ChangeSet set) {
-        return Stream.concat(set.drafts().stream().map(DraftEntry::item),
-                set.published().stream().map(PublishedDraft::item))
+        return set.items().stream()
                 .allMatch(item -> caller.may(needed, new ItemKey(set.key().namespace(), item).place()));
     }
 

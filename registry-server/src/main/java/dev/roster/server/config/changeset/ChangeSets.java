@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +100,8 @@ public final class ChangeSets {
                 return Optional.of(set);
             }
             return Optional.empty();
-        }).orElseThrow(() -> new ChangeSetMismatchException(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(store.view(), namespace) + 1), 1));
+        }).orElseThrow(() -> new ChangeSetMismatchException(
+                new ChangeSetKey(namespace, ChangeSetUpdate.lastId(store.view(), namespace) + 1), 1));
     }
 
     /** Returns a change set. */
@@ -119,18 +121,33 @@ public final class ChangeSets {
      */
     public ChangeSetPage list(Caller caller, NamespaceName namespace, int limit,
             ChangeSetPage.@Nullable Position from) {
+        return list(caller, namespace, _ -> true, limit, from);
+    }
+
+    /** Lists some of the change sets in the same way. */
+    public ChangeSetPage list(Caller caller, NamespaceName namespace, Predicate<ChangeSet> wanted, int limit,
+            ChangeSetPage.@Nullable Position from) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         long before = from == null ? ChangeSetUpdate.lastId(view, namespace) + 1 : from.before();
         List<ChangeSet> sets = new ArrayList<>();
         long id = before - 1;
         long oldest = oldest(view, namespace, before);
-        while (id >= oldest && sets.size() < limit) {
+        while (id >= oldest && sets.size() <= limit) {
             view.find(ChangeSetKeys.set(new ChangeSetKey(namespace, id))).map(ChangeSetRecord::read)
-                    .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).ifPresent(sets::add);
+                    .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).filter(wanted)
+                    .ifPresent(sets::add);
             id--;
         }
-        return new ChangeSetPage(view.revision().value(), sets, id >= oldest);
+        return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
+    }
+
+    /** Returns those that the caller may read and that are neither published nor abandoned, newest first. No others are read. */
+    public List<ChangeSet> pending(Caller caller, NamespaceName namespace) {
+        ReadView view = store.view();
+        return view.read(ChangeSetKeys.allOpen(namespace), MAX_OPEN).keys().reversed().stream()
+                .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))))
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).toList();
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,18 +62,32 @@ public final class ItemAdoptions {
         ReadView stored = store.view();
         ConfigView view = new ConfigView(stored);
         ItemPage items = view.items(namespace, "", null, item -> caller.may(Role.READER, item.place()), MAX_ITEMS);
-        Map<ItemName, Tally> tallies = tallies(stored, namespace, items.items());
-        List<ItemAdoption> found = items.items().stream().map(one -> {
-            Tally tally = Objects.requireNonNull(tallies.get(one.item().name()));
-            return new ItemAdoption(one.item(), one.current(), ItemNotes.read(stored, one.item()),
-                    view.grayVersion(one.item()), tally.clients, tally.well, tally.failed, tally.example);
-        }).filter(query::matches).toList();
+        List<ItemAdoption> found = adoptions(stored, namespace, items).filter(query::matches).toList();
         Map<Status, Integer> counts = new EnumMap<>(Status.class);
         found.forEach(one -> counts.merge(one.status(), 1, Integer::sum));
         List<ItemAdoption> page = found.stream()
                 .filter(one -> query.status() == null || one.status() == query.status())
                 .sorted(query.comparator()).skip(query.offset()).limit(query.limit()).toList();
         return new AdoptionPage(view.revision(), page, counts, labels(found), !items.more());
+    }
+
+    /** Returns the items that the caller may read, by name and at most {@value #MAX_ITEMS}. */
+    public List<ItemAdoption> all(Caller caller, NamespaceName namespace) {
+        ReadView stored = store.view();
+        return adoptions(stored, namespace,
+                new ConfigView(stored).items(namespace, "", null, item -> caller.may(Role.READER, item.place()),
+                        MAX_ITEMS))
+                .toList();
+    }
+
+    private Stream<ItemAdoption> adoptions(ReadView stored, NamespaceName namespace, ItemPage items) {
+        ConfigView view = new ConfigView(stored);
+        Map<ItemName, Tally> tallies = tallies(stored, namespace, items.items());
+        return items.items().stream().map(one -> {
+            Tally tally = Objects.requireNonNull(tallies.get(one.item().name()));
+            return new ItemAdoption(one.item(), one.current(), ItemNotes.read(stored, one.item()),
+                    view.grayVersion(one.item()), tally.clients, tally.well, tally.failed, tally.example);
+        });
     }
 
     private static List<LabelUse> labels(List<ItemAdoption> items) {

@@ -1,5 +1,6 @@
 package dev.roster.server.config.effective;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
@@ -16,7 +17,13 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +43,12 @@ public final class ConfigSearch {
 
     /** Most items that one page looks at. */
     static final int MAX_ITEMS = 5_000;
+
+    /** About how many characters are scanned in the time that it takes to parse one. */
+    private static final int PARSING_COST = 8;
+
+    /** What a path and a value have of their document as it is; numbers may be places in a list. */
+    private static final Pattern WORD = Pattern.compile("(?<![\\[0-9])[a-z0-9]++(?!])");
 
     private final Store store;
 
@@ -79,15 +92,63 @@ public final class ConfigSearch {
         return new SearchPage(view.revision(), found, null);
     }
 
+    /**
+     * Shows every property whose path or value has a text, and such lines of documents without properties. Only documents that have all
+     * words of the text are parsed. It reads as much as a page does, and stops between two items.
+     *
+     * @param namespace where to search, null for everywhere
+     * @param text in lower case; with {@code *} it is also taken for a path, as in {@link SearchQuery}
+     * @param from the item to begin with, null for the first
+     */
+    public static Scan scan(ConfigView view, Caller caller, @Nullable NamespaceName namespace, String text,
+            @Nullable ItemKey from,
+            Consumer<Hit> found) {
+        List<ItemKey> items = view.itemKeys(namespace, from, item -> caller.may(Role.READER, item.place()),
+                MAX_ITEMS + 1);
+        List<String> words = WORD.matcher(text).results().map(MatchResult::group).distinct().toList();
+        SearchQuery query = new SearchQuery(namespace, text, null);
+        Predicate<String> paths = text.contains("*") ? PathPattern.of(text)::matches : query::inText;
+        long read = 0;
+        for (int i = 0; i < items.size(); i++) {
+            if (i == MAX_ITEMS || read > MAX_CHARACTERS) {
+                return new Scan(i, new Position(view.revision(), items.get(i), 0));
+            }
+            Release release = masked(view.getRelease(items.get(i)));
+            String content = release.content().toLowerCase(Locale.ROOT);
+            read += content.length();
+            if (words.stream().allMatch(content::contains)) {
+                read += (long) PARSING_COST * content.length();
+                List<DocumentProperty> all = read(release);
+                List<Hit> hits = all.isEmpty()
+                        ? lines(release, query)
+                        : properties(release, all, one -> paths.test(one.path()) || query.inText(one.value()));
+                hits.forEach(found);
+            }
+        }
+        return new Scan(items.size(), null);
+    }
+
     /** Nobody searches within secrets: what is found would tell what they say, and so does what is not found. */
+    private static Release masked(Release stored) {
+        return new Release(stored.item(), stored.entry(), SecretText.mask(stored.content()));
+    }
+
     private static List<Hit> hits(Release stored, SearchQuery query) {
-        Release release = new Release(stored.item(), stored.entry(), SecretText.mask(stored.content()));
+        Release release = masked(stored);
         String path = query.path();
         if (query.isForItems()) {
             return List.of(new Hit(release.item(), release.entry().version(), 1,
                     cut(release.content().lines().findFirst().orElse("")), null, null));
         }
-        return path == null ? lines(release, query) : properties(release, query, PathPattern.of(path));
+        if (path == null) {
+            return lines(release, query);
+        }
+        PathPattern pattern = PathPattern.of(path);
+        return properties(release, read(release), one -> pattern.matches(one.path()) && query.inText(one.value()));
+    }
+
+    private static List<DocumentProperty> read(Release release) {
+        return DocumentProperties.read(release.entry().format(), release.content()).properties();
     }
 
     private static List<Hit> lines(Release release, SearchQuery query) {
@@ -105,14 +166,17 @@ public final class ConfigSearch {
         return hits;
     }
 
-    private static List<Hit> properties(Release release, SearchQuery query, PathPattern path) {
+    private static List<Hit> properties(Release release, List<DocumentProperty> all,
+            Predicate<DocumentProperty> wanted) {
         List<Hit> hits = new ArrayList<>();
         LineIndex lines = new LineIndex(release.content());
-        for (DocumentProperty property : DocumentProperties.read(release.entry().format(), release.content())
-                .properties()) {
-            if (path.matches(property.path()) && query.inText(property.value())) {
+        // A document may have all its properties on one long line.
+        Map<Integer, String> shown = new HashMap<>();
+        for (DocumentProperty property : all) {
+            if (wanted.test(property)) {
                 hits.add(new Hit(release.item(), release.entry().version(), property.line(),
-                        cut(lines.text(property.line())), property.path(), cut(property.value())));
+                        shown.computeIfAbsent(property.line(), line -> cut(lines.text(line))), property.path(),
+                        cut(property.value())));
             }
         }
         return hits;
@@ -139,6 +203,14 @@ public final class ConfigSearch {
             return pattern.matcher(path).matches();
         }
     }
+
+    /**
+     * How far a scan has got.
+     *
+     * @param items how many documents it has read
+     * @param next where to go on, null if none is left
+     */
+    public record Scan(int items, @Nullable Position next) {}
 
     /**
      * Some of what a search finds, at one revision.

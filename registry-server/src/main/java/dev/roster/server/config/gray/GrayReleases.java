@@ -1,5 +1,6 @@
 package dev.roster.server.config.gray;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
@@ -8,6 +9,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
@@ -40,6 +42,7 @@ import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +167,21 @@ public final class GrayReleases {
     public GrayRelease get(Caller caller, ItemKey item, long version) {
         caller.require(Role.READER, item.place());
         return find(store.view(), item, version).orElseThrow(() -> new GrayReleaseNotFoundException(item, version));
+    }
+
+    /** Returns the gray releases of a namespace that run or are paused and that the caller may read, by item. */
+    public List<GrayRelease> active(Caller caller, NamespaceName namespace) {
+        return store.view().read(GrayMark.all(namespace), Integer.MAX_VALUE).keys().stream()
+                .filter(stored -> caller.may(Role.READER, GrayMark.item(stored.key()).place()))
+                .map(stored -> GrayRecord.read(GrayMark.item(stored.key()), stored)).toList();
+    }
+
+    /** Returns those of a namespace that have ended last and that the caller may read, the last first. */
+    public List<GrayRelease> lastEnded(Caller caller, NamespaceName namespace, int limit) {
+        return store.view().read(GrayKeys.allEnded(namespace), Integer.MAX_VALUE).keys().stream()
+                .sorted(Comparator.comparingLong(stored -> -stored.modified().value()))
+                .filter(stored -> caller.may(Role.READER, GrayKeys.item(stored.key()).place())).limit(limit)
+                .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
     }
 
     /** Returns what applications make of the version of a gray release, as they report now. */
@@ -340,6 +358,15 @@ public final class GrayReleases {
 
         static Key ended(ItemKey item, long version) {
             return Key.of(ENDED + item + '/' + HexFormat.of().toHexDigits(version));
+        }
+
+        static ItemKey item(Key ended) {
+            String[] parts = ended.utf8().substring(ENDED.length()).split("/", -1);
+            return new ItemKey(new NamespaceName(parts[0]), new ItemName(parts[1]));
+        }
+
+        static KeyRange allEnded(NamespaceName namespace) {
+            return KeyRange.prefix(ENDED + namespace + '/');
         }
 
         static KeyRange allEnded(ItemKey item) {

@@ -1,13 +1,14 @@
 package dev.roster.server.api.description;
 
+import dev.roster.api.registry.InstanceChange;
 import static dev.roster.server.api.description.Description.list;
 import static dev.roster.server.api.description.Description.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.api.security.AccessReport;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.HeartbeatRequest;
+import dev.roster.api.security.AccessReport;
 import dev.roster.api.watch.WatchRequest;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class Schemas {
     private static final Map<Class<?>, String> NAMES = Map.of(WatchRequest.Target.class, "WatchTarget",
             ClusterStatus.Member.class, "ClusterMember", HeartbeatRequest.Target.class, "HeartbeatTarget",
-            BulkResult.Change.class, "BulkChange", AccessReport.Holder.class, "AccessHolder");
+            BulkResult.Change.class, "BulkChange", AccessReport.Holder.class, "AccessHolder",
+            InstanceChange.class, "InstanceHistoryEntry");
 
     private final Description description;
 

@@ -1,5 +1,11 @@
 package dev.roster.server.config.changeset;
 
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.changeset.ChangeSetReviews;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.changeset.ScheduledPublications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -198,6 +204,47 @@ class ChangeSetsTest {
             assertMismatch(() -> publisher.schedule(ANN, set.key(), 1, later(60)));
             assertMismatch(() -> reviews.abandon(ANN, set.key(), 1));
         });
+    }
+
+    @Test
+    void keepsATimeThroughTheReview() {
+        askForReview(2);
+        ChangeSetKey key = set(publish(A, "x: 1", 0)).key();
+        reviews.request(ANN, key, 2, later(30));
+        assertThat(publisher.schedule(ANN, key, 3, later(60)).status()).isEqualTo(Status.IN_REVIEW);
+        reviews.approve(BOB, key, 4, null);
+
+        assertThat(reviews.approve(EVE, key, 5, null).status()).isEqualTo(Status.SCHEDULED);
+        local.pass(Duration.ofSeconds(59));
+        assertUnchanged(scheduled::round);
+        local.pass(Duration.ofSeconds(2));
+        scheduled.round();
+
+        assertThat(releases.getRelease(READER, item(A)).entry().publishedBy()).isEqualTo(ANN.name());
+    }
+
+    @Test
+    void publishesNothingWhoseTimeHasPassedInReview() {
+        ChangeSetKey key = set(publish(A, "x: 1", 0)).key();
+        reviews.request(ANN, key, 2, later(60));
+        local.pass(Duration.ofSeconds(61));
+        assertUnchanged(scheduled::round);
+        assertThat(publisher.publishDue(ANN, key)).isEmpty();
+
+        ChangeSet late = reviews.approve(BOB, key, 3, null);
+
+        assertThat(late.status()).isEqualTo(Status.APPROVED);
+        assertThat(late.failure()).contains("still in review");
+        assertUnchanged(scheduled::round);
+    }
+
+    @Test
+    void dropsTheTimeOfWhatIsRejected() {
+        ChangeSetKey key = set(publish(A, "x: 1", 0)).key();
+        assertThatThrownBy(() -> reviews.request(ANN, key, 2, later(-1))).hasMessageContaining("publishAt");
+        reviews.request(ANN, key, 2, later(60));
+
+        assertThat(reviews.reject(BOB, key, 3, null).schedule()).isNull();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.roster.server.api.config;
+package dev.roster.server.api.wire;
 
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetDraft;
@@ -7,6 +7,7 @@ import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetKey;
@@ -14,10 +15,11 @@ import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Change sets, as records of the API. */
-final class ChangeSetRecords {
+public final class ChangeSetRecords {
     private ChangeSetRecords() {}
 
-    static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
+    /** Returns a change set, without its documents. */
+    public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
         return new ChangeSet(key.namespace().value(), key.id(), set.number(), set.about().title(),
@@ -31,14 +33,18 @@ final class ChangeSetRecords {
                 set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList());
     }
 
-    static ChangeSetSummary summary(dev.roster.server.config.changeset.ChangeSet set) {
+    /** Returns a change set as a list shows it. */
+    public static ChangeSetSummary summary(dev.roster.server.config.changeset.ChangeSet set) {
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
         return new ChangeSetSummary(key.namespace().value(), key.id(), set.number(), set.about().title(), status(set),
-                set.author(), set.updatedAt(), set.drafts().size(), schedule == null ? null : schedule.at());
+                set.author(), set.updatedAt(), set.drafts().size(), schedule == null ? null : schedule.at(),
+                set.items().stream().map(ItemName::value).toList(),
+                (int) set.verdicts().stream().filter(verdict -> verdict.approved()).count(), set.failure());
     }
 
-    static ChangeSetDraft draft(DraftEntry entry, @Nullable String content) {
+    /** Returns a draft, with its document if one is given. */
+    public static ChangeSetDraft draft(DraftEntry entry, @Nullable String content) {
         DocumentFormat format = entry.format();
         ConfigChangeRequest.Action action = switch (entry.action()) {
             case PUBLISH -> ConfigChangeRequest.Action.PUBLISH;

@@ -1,4 +1,4 @@
-package dev.roster.server.api.config;
+package dev.roster.server.api.wire;
 
 import dev.roster.api.config.AdoptedVersion;
 import dev.roster.api.config.GrayEvent;
@@ -18,12 +18,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Gray releases as records of the API, and what requests say of them. */
-final class GrayRecords {
+public final class GrayRecords {
     private static final Duration DEFAULT_BAKE = Duration.ofMinutes(5);
 
     private GrayRecords() {}
 
-    static GrayRelease release(dev.roster.server.config.gray.GrayRelease release, Count count) {
+    /** Returns a gray release, with what applications make of it now. */
+    public static GrayRelease release(dev.roster.server.config.gray.GrayRelease release, Count count) {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
@@ -33,7 +34,8 @@ final class GrayRecords {
                 release.timeline().stream().map(GrayRecords::event).toList());
     }
 
-    static AdoptedVersion adopted(Count count) {
+    /** Returns what applications make of a version. */
+    public static AdoptedVersion adopted(Count count) {
         return new AdoptedVersion(count.version(), count.clients(), count.fetched(), count.failed(),
                 count.unhealthy());
     }
@@ -43,12 +45,14 @@ final class GrayRecords {
                 step.percentage(), step.bake());
     }
 
-    private static GrayEvent event(dev.roster.server.config.gray.GrayRelease.GrayEvent event) {
+    /** Returns what happened to a gray release. */
+    public static GrayEvent event(dev.roster.server.config.gray.GrayRelease.GrayEvent event) {
         return new GrayEvent(event.at(), event.by(), GrayEvent.Kind.valueOf(event.kind().name()), event.step(),
                 event.detail(), adopted(event.count()));
     }
 
-    static GrayPlan plan(GrayReleaseRequest request) {
+    /** Reads the steps and limits of a request. */
+    public static GrayPlan plan(GrayReleaseRequest request) {
         List<GrayStep> sent = request.steps();
         if (sent == null) {
             throw ProblemException.invalidArgument("steps", null, "1 to " + GrayPlan.MAX_STEPS + " steps");

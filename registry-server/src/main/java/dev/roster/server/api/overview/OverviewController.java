@@ -1,0 +1,93 @@
+package dev.roster.server.api.overview;
+
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.OverviewCounts;
+import dev.roster.server.api.wire.AdoptionRecords;
+import dev.roster.server.api.wire.ChangeSetRecords;
+import dev.roster.server.api.wire.CoordinationRecords;
+import dev.roster.server.api.wire.GrayRecords;
+import dev.roster.server.api.wire.HealthRecords;
+import dev.roster.server.api.wire.RegistryRecords;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.Situation;
+import dev.roster.server.overview.Situations;
+import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.subscriber.Followers;
+import dev.roster.server.web.ReadOptions;
+import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RevisionHeader;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+/** What needs attention in a namespace, and what is under way. */
+@RestController
+final class OverviewController {
+    /** Most entries of each list: as many as there can be open change sets. */
+    private static final int MAX_LIMIT = 200;
+
+    private final Situations situations;
+    private final Followers followers;
+    private final GrayReleases grayReleases;
+    private final ReadFence fence;
+
+    OverviewController(Situations situations, Followers followers, GrayReleases grayReleases, ReadFence fence) {
+        this.situations = situations;
+        this.followers = followers;
+        this.grayReleases = grayReleases;
+        this.fence = fence;
+    }
+
+    /** Not heavy: every page of the console asks for it, and must not wait behind an import. */
+    @GetMapping("/api/v1/namespaces/{namespace}/overview")
+    @RequiresRole(Role.READER)
+    ResponseEntity<Overview> get(Caller caller, @PathVariable String namespace,
+            @RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "20") int limit,
+            ReadOptions options) {
+        InvalidArgumentException.checkRange("limit", limit, 0, MAX_LIMIT);
+        NamespaceName where = new NamespaceName(namespace);
+        long revision = fence.await(options.linearizable(), options.minRevision());
+        Situation all = situations.of(caller, where);
+        Situation shown = owner == null ? all : all.of(owner);
+        List<ServiceHealth> services = shown.servicesInNeed();
+        Map<ServiceName, Integer> streams = followers
+                .count(caller, where, first(services, limit, one -> one.key().name())).streams();
+        Overview overview = new Overview(where.value(), revision, counts(shown),
+                first(services, limit, one -> HealthRecords.service(one, streams.getOrDefault(one.key().name(), 0))),
+                first(shown.failedItems(), limit, AdoptionRecords::summary),
+                Stream.concat(shown.failedChangeSets().stream(), shown.waitingChangeSets().stream()).limit(limit)
+                        .map(ChangeSetRecords::set).toList(),
+                shown.approvals(),
+                first(shown.grayReleases(), limit, one -> GrayRecords.release(one, grayReleases.count(one))),
+                first(shown.locks(), limit, CoordinationRecords::summary),
+                first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
+                HealthRecords.counts(all.owners()));
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
+    }
+
+    private static OverviewCounts counts(Situation shown) {
+        return new OverviewCounts(shown.services().size(), shown.servicesInNeed().size(),
+                shown.services().stream().mapToInt(ServiceHealth::instances).sum(),
+                shown.services().stream().mapToInt(ServiceHealth::healthy).sum(), shown.items().size(),
+                shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
+                shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
+                shown.maintenance().size());
+    }
+
+    private static <T, R> List<R> first(List<T> all, int limit, Function<T, R> record) {
+        return all.stream().limit(limit).map(record).toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.roster.server.api.overview;
+
+import dev.roster.api.overview.RecentChange;
+import dev.roster.api.overview.RecentChange.Kind;
+import dev.roster.api.overview.RecentChanges;
+import dev.roster.server.api.wire.ChangeSetRecords;
+import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.api.wire.GrayRecords;
+import dev.roster.server.api.wire.RegistryRecords;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.Change;
+import dev.roster.server.overview.Timeline;
+import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.Heavy;
+import dev.roster.server.web.ReadOptions;
+import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RevisionHeader;
+import java.util.List;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+/** What has changed last in a namespace. */
+@RestController
+final class RecentChangeController {
+    private final Timeline timeline;
+    private final InstanceHistory history;
+    private final ReadFence fence;
+
+    RecentChangeController(Timeline timeline, InstanceHistory history, ReadFence fence) {
+        this.timeline = timeline;
+        this.history = history;
+        this.fence = fence;
+    }
+
+    @GetMapping("/api/v1/namespaces/{namespace}/recent-changes")
+    @RequiresRole(Role.READER)
+    @Heavy
+    ResponseEntity<RecentChanges> list(Caller caller, @PathVariable String namespace,
+            @RequestParam(defaultValue = "20") int limit, ReadOptions options) {
+        long revision = fence.await(options.linearizable(), options.minRevision());
+        List<Change> changes = timeline.recent(caller, new NamespaceName(namespace), limit);
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
+                .body(new RecentChanges(revision, history.since(),
+                        changes.stream().map(RecentChangeController::record).toList()));
+    }
+
+    private static RecentChange record(Change change) {
+        return switch (change) {
+            case Change.OfItem(var at, var item, var version) -> new RecentChange(at, Kind.VERSION,
+                    item.name().value(), version.version(), ConfigRecords.version(version), null, null, null, null);
+            case Change.OfGrayRelease(var at, var release, var event) -> new RecentChange(at, Kind.GRAY_RELEASE,
+                    release.item().name().value(), release.version(), null, GrayRecords.event(event), null, null, null);
+            case Change.OfChangeSet(var at, var set) -> new RecentChange(at, Kind.CHANGE_SET,
+                    set.about().title(), set.key().id(), null, null, ChangeSetRecords.summary(set), null, null);
+            case Change.OfHost(var at, var maintenance) -> new RecentChange(at, Kind.MAINTENANCE,
+                    maintenance.host(), 0, null, null, null, RegistryRecords.maintenance(maintenance), null);
+            case Change.OfInstances(var at, var last, var instances) -> new RecentChange(at, Kind.INSTANCES,
+                    last.key().service().name().value(), instances, null, null, null, null,
+                    RegistryRecords.change(last));
+        };
+    }
+}

@@ -1,0 +1,131 @@
+package dev.roster.server.overview;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ConfigView.ItemPage;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.effective.ConfigSearch;
+import dev.roster.server.config.effective.ConfigSearch.SearchPage;
+import dev.roster.server.config.effective.SearchQuery;
+import dev.roster.server.registry.HealthSurvey;
+import dev.roster.server.registry.InstanceAddresses;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice.Position;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+/**
+ * Finds a text in services, instances, items and documents that the caller may read. May be used by any thread; shows this member's
+ * replica. Names are all searched at once; documents as far as {@link ConfigSearch#scan} gets.
+ */
+public final class Search {
+    /** Most hits of each kind in an answer. */
+    private static final int MAX_LIMIT = 1000;
+
+    private final Store store;
+    private final HealthSurvey survey;
+
+    /** Makes it. */
+    public Search(Store store, HealthSurvey survey) {
+        this.store = store;
+        this.survey = survey;
+    }
+
+    /**
+     * Searches.
+     *
+     * @param from where an earlier search has stopped reading documents, null for a new one; names are not searched again
+     */
+    public Found find(Caller caller, Question question, SearchPage.@Nullable Position from) {
+        ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
+        ConfigView config = new ConfigView(view);
+        Hits<SearchPage.Hit> properties = question.hits();
+        ConfigSearch.Scan scan = ConfigSearch.scan(config, caller, question.namespace(), question.text(),
+                from == null ? null : from.item(), hit -> properties.add(hit.item().namespace(), hit));
+        Found found = new Found(config.revision(), question.hits(), question.hits(), question.hits(), properties, scan);
+        if (from == null) {
+            findInRegistry(new RegistryView(view), caller, question, found);
+            findItems(config, caller, question, found.items());
+        }
+        return found;
+    }
+
+    private void findInRegistry(RegistryView registry, Caller caller, Question question, Found found) {
+        NamespaceName only = question.namespace();
+        List<ServiceHealth> readable = (only == null ? registry.namespaces().stream() : Stream.of(only))
+                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.SERVICES))
+                .flatMap(namespace -> survey.byName(namespace).stream())
+                .filter(service -> caller.may(Role.READER, service.key().place())).toList();
+        question.named(readable, service -> service.key().name().value())
+                .forEach(service -> found.services().add(service.key().namespace(), service));
+        for (ServiceHealth service : readable) {
+            found.instances().add(service.key().namespace(), service.addresses().count(question.text()),
+                    () -> registry.service(service.key()).instances().stream()
+                            .filter(instance -> InstanceAddresses.has(instance, question.text())));
+        }
+    }
+
+    private static void findItems(ConfigView config, Caller caller, Question question, Hits<ItemPage.Entry> hits) {
+        List<ItemKey> readable = config.itemKeys(question.namespace(), null,
+                item -> caller.may(Role.READER, item.place()), Integer.MAX_VALUE);
+        question.named(readable, item -> item.name().value()).forEach(item -> hits.add(item.namespace(), 1,
+                () -> config.findLast(item).map(current -> new ItemPage.Entry(item, current)).stream()));
+    }
+
+    /**
+     * What is searched for.
+     *
+     * @param namespace where, null for everywhere
+     * @param text what, whatever its case and without the spaces around it
+     * @param offset how many hits of each kind to leave out first
+     * @param limit most hits of each kind
+     */
+    public record Question(@Nullable NamespaceName namespace, String text, int offset, int limit) {
+
+        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        public Question {
+            if (text.isBlank() || text.length() > SearchQuery.MAX_CHARACTERS) {
+                throw new InvalidArgumentException("text", text, "1 to " + SearchQuery.MAX_CHARACTERS + " characters");
+            }
+            InvalidArgumentException.checkRange("offset", offset, 0, Integer.MAX_VALUE);
+            InvalidArgumentException.checkRange("limit", limit, 0, MAX_LIMIT);
+            text = text.strip().toLowerCase(Locale.ROOT);
+        }
+
+        private <T> Hits<T> hits() {
+            return new Hits<>(offset, limit);
+        }
+
+        /** Returns those whose name has the text: first those that are called so, then those that begin so. */
+        private <T> Stream<T> named(List<T> all, Function<T, String> name) {
+            Function<T, String> lower = name.andThen(one -> one.toLowerCase(Locale.ROOT));
+            return all.stream().filter(one -> lower.apply(one).contains(text))
+                    .sorted(Comparator.comparing((T one) -> !lower.apply(one).equals(text))
+                            .thenComparing(one -> !lower.apply(one).startsWith(text)));
+        }
+    }
+
+    /** What was found at a revision or later, and how far documents were read for it. */
+    public record Found(long revision, Hits<ServiceHealth> services, Hits<RegisteredInstance> instances,
+            Hits<ItemPage.Entry> items,
+            Hits<SearchPage.Hit> properties, ConfigSearch.Scan scan) {
+
+        /** Returns the namespaces that have a hit, by name. */
+        public List<NamespaceName> namespaces() {
+            return Stream.of(services, instances, items, properties).flatMap(hits -> hits.namespaces().stream())
+                    .distinct().sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyEvent;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.Watch;
+import dev.roster.server.store.Watch.WatchListener;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+/**
+ * Remembers what happened to instances, in this member's memory. It follows the store as any watcher does, so no write waits for it;
+ * heartbeats write nothing, and cost it nothing. {@link #follow} and {@link #close} are for one thread; the rest may be used by any.
+ */
+public final class InstanceHistory implements AutoCloseable {
+    /** Most changes of one service, so that one that flaps does not push out those of the others. */
+    static final int MAX_OF_A_SERVICE = 100;
+
+    /** Most changes in all: about 10 MB. Beyond them the service is forgotten that has been quiet for longest. */
+    private static final int MAX_CHANGES = 20_000;
+
+    private final Store store;
+    private final InstantSource clock;
+    private final int maxChanges;
+
+    /** In the order of their last change. Guarded by this, as are the next three. */
+    private final SequencedMap<ServiceKey, Remembered> services = new LinkedHashMap<>();
+    private int size;
+    private @Nullable Instant followedSince;
+    private Instant forgottenUntil = Instant.EPOCH;
+
+    private @Nullable CompletableFuture<ReadView> present;
+    private @Nullable Watch watch;
+
+    /** Makes it; nothing is remembered until {@link #follow} is called. */
+    public InstanceHistory(Store store, InstantSource clock) {
+        this(store, clock, MAX_CHANGES);
+    }
+
+    InstanceHistory(Store store, InstantSource clock, int maxChanges) {
+        this.store = store;
+        this.clock = clock;
+        this.maxChanges = maxChanges;
+    }
+
+    /**
+     * Begins to follow the store, or begins anew when that has got too far ahead. To be called again and again; it does not wait. It
+     * begins once the replica has caught up, so that old changes are not taken for new ones.
+     */
+    public void follow() {
+        if (isFollowing()) {
+            return;
+        }
+        CompletableFuture<ReadView> asked = present == null ? store.linearizableView() : present;
+        present = asked.isDone() ? null : asked;
+        if (present == null && !asked.isCompletedExceptionally()) {
+            close();
+            followedSince(clock.instant());
+            try {
+                watch = store.watch(List.of(RegistryKeys.all()), asked.join().revision(), new Listener());
+            } catch (RevisionCompactedException e) {
+                followedSince(null);
+            }
+        }
+    }
+
+    /** Returns since when changes are followed without a gap; now, if they are not. */
+    public synchronized Instant since() {
+        return followedSince == null ? clock.instant() : followedSince;
+    }
+
+    /** Returns what is remembered of a service. */
+    public synchronized Remembered of(Caller caller, ServiceKey service) {
+        caller.require(Role.READER, service.place());
+        Remembered known = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
+        return new Remembered(later(known.since(), since()), known.changes());
+    }
+
+    /** Returns what is remembered of the services of a namespace that changed last, of those that the caller may read. */
+    public synchronized List<Remembered> latest(Caller caller, NamespaceName namespace, int limit) {
+        return services.reversed().entrySet().stream()
+                .filter(one -> one.getKey().namespace().equals(namespace)
+                        && caller.may(Role.READER, one.getKey().place()))
+                .limit(limit).map(Map.Entry::getValue).toList();
+    }
+
+    @Override
+    public void close() {
+        if (watch != null) {
+            watch.close();
+            watch = null;
+        }
+        followedSince(null);
+    }
+
+    private synchronized boolean isFollowing() {
+        return followedSince != null;
+    }
+
+    private synchronized void followedSince(@Nullable Instant since) {
+        followedSince = since;
+    }
+
+    private synchronized void note(InstanceChange change) {
+        ServiceKey service = change.key().service();
+        Remembered before = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
+        Remembered after = before.with(change);
+        services.putLast(service, after);
+        size += after.changes().size() - before.changes().size();
+        while (size > maxChanges) {
+            List<InstanceChange> forgotten = services.pollFirstEntry().getValue().changes();
+            size -= forgotten.size();
+            forgottenUntil = later(forgottenUntil, forgotten.getFirst().at());
+        }
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private final class Listener implements WatchListener {
+        @Override
+        public void onEvents(Revision revision, List<KeyEvent> events) {
+            for (KeyEvent event : events) {
+                if (!RegistryKeys.isDefinition(event.key())) {
+                    InstanceChange
+                            .between(read(event.previous()), read(event.current()), clock.instant(), revision.value())
+                            .ifPresent(InstanceHistory.this::note);
+                }
+            }
+        }
+
+        @Override
+        public void onCompacted(Revision oldest) {
+            followedSince(null);
+        }
+
+        private static @Nullable RegisteredInstance read(@Nullable KeyValue stored) {
+            return stored == null ? null : InstanceRecord.read(stored);
+        }
+    }
+
+    /**
+     * What happened to the instances of a service.
+     *
+     * @param since no change after this time is missing
+     * @param changes the newest first
+     */
+    public record Remembered(Instant since, List<InstanceChange> changes) {
+
+        public Remembered {
+            changes = List.copyOf(changes);
+        }
+
+        private Remembered with(InstanceChange change) {
+            List<InstanceChange> next = new ArrayList<>(changes);
+            next.addFirst(change);
+            return new Remembered(next.size() > MAX_OF_A_SERVICE ? later(since, next.removeLast().at()) : since, next);
+        }
+    }
+}

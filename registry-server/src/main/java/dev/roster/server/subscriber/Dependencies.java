@@ -1,0 +1,163 @@
+package dev.roster.server.subscriber;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.registry.HealthSurvey;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import dev.roster.server.subscriber.Audience.Subscriber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+/**
+ * Tells who follows which service of a namespace, over all members: each counts its own streams. May be used by any thread; it waits
+ * for the members, two seconds at most.
+ */
+public final class Dependencies {
+    /** Most dependencies of an answer, and of what one member tells another: some hundred kilobytes. */
+    private static final int MAX_DEPENDENCIES = 10_000;
+
+    private static final String SUBJECT = "dependencies";
+    private static final int VERSION = 1;
+
+    private final Subscribers own;
+    private final HealthSurvey survey;
+    private final Peers peers;
+
+    /** Makes it, and begins to answer the other members. */
+    public Dependencies(Subscribers own, HealthSurvey survey, Peers peers) {
+        this.own = own;
+        this.survey = survey;
+        this.peers = peers;
+        peers.answer(SUBJECT, this::answer);
+    }
+
+    /**
+     * Lists who follows the services that the caller may read. Streams of a service that it may not read count for their caller, whom
+     * the list of subscribers names too.
+     *
+     * @param around only who follows this service, and whom it follows; null for all
+     */
+    public Graph list(Caller caller, NamespaceName namespace, @Nullable ServiceName around, int limit) {
+        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        if (around != null) {
+            caller.require(Role.READER, new ServiceKey(namespace, around).place());
+        }
+        InvalidArgumentException.checkRange("limit", limit, 1, MAX_DEPENDENCIES);
+        Set<String> unheard = new TreeSet<>();
+        List<Map<Streams, Integer>> told = askAll(namespace, around == null ? null : around.value(), unheard);
+        Predicate<String> readable = name -> caller.may(Role.READER, Place.of(Place.Kind.SERVICES, namespace, name));
+        Map<Dependency, Integer> all = new TreeMap<>(Dependency.ORDER);
+        told.forEach(member -> member.forEach((streams, count) -> {
+            if (readable.test(streams.service())) {
+                all.merge(streams.shown(readable), count, Integer::sum);
+            }
+        }));
+        return new Graph(all.entrySet().stream().limit(limit).map(Map.Entry::copyOf).toList(),
+                all.size() <= limit && told.stream().allMatch(member -> member.size() <= MAX_DEPENDENCIES),
+                List.copyOf(unheard));
+    }
+
+    private List<Map<Streams, Integer>> askAll(NamespaceName namespace, @Nullable String around, Set<String> unheard) {
+        byte[] question = new ValueWriter(VERSION).text(namespace.value()).optionalText(around).toBytes();
+        Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
+        peers.others().forEach(member -> asked.put(member, peers.ask(member, SUBJECT, question)));
+        List<Map<Streams, Integer>> told = new ArrayList<>(List.of(count(namespace, around)));
+        asked.forEach((member, answer) -> {
+            try {
+                told.add(decode(Outcome.await(answer)));
+            } catch (StoreException | CorruptStateException e) {
+                unheard.add(member);
+            }
+        });
+        return told;
+    }
+
+    /** Counts the streams of this member. One entry more than {@link #MAX_DEPENDENCIES} says that it has stopped early. */
+    private Map<Streams, Integer> count(NamespaceName namespace, @Nullable String around) {
+        StreamOrigins origins = new StreamOrigins(survey.byName(namespace));
+        Map<Streams, Integer> counts = new HashMap<>();
+        for (ServiceKey service : own.followed(namespace)) {
+            for (Subscriber stream : own.of(service)) {
+                Streams alike = new Streams(origins.find(stream).orElse(null), stream.caller(), service.name().value());
+                if (around == null || around.equals(alike.origin()) || around.equals(alike.service())) {
+                    counts.merge(alike, 1, Integer::sum);
+                }
+                if (counts.size() > MAX_DEPENDENCIES) {
+                    return counts;
+                }
+            }
+        }
+        return counts;
+    }
+
+    private byte[] answer(byte[] question) {
+        ValueReader reader = new ValueReader(question, VERSION);
+        Map<Streams, Integer> counts = count(new NamespaceName(reader.text("namespace")),
+                reader.optionalText("around"));
+        reader.end();
+        ValueWriter writer = new ValueWriter(VERSION).count(counts.size());
+        counts.forEach((streams, count) -> writer.optionalText(streams.origin()).text(streams.caller())
+                .text(streams.service()).number(count));
+        return writer.toBytes();
+    }
+
+    private static Map<Streams, Integer> decode(byte[] answer) {
+        ValueReader reader = new ValueReader(answer, VERSION);
+        Map<Streams, Integer> counts = new HashMap<>();
+        for (int left = reader.count("dependencies"); left > 0; left--) {
+            counts.put(new Streams(reader.optionalText("origin"), reader.text("caller"), reader.text("service")),
+                    Math.toIntExact(reader.number("streams")));
+        }
+        reader.end();
+        return counts;
+    }
+
+    /** Streams that are alike; their origin is the service that they are of, null if that is not known. */
+    private record Streams(@Nullable String origin, String caller, String service) {
+
+        Dependency shown(Predicate<String> readable) {
+            return origin != null && readable.test(origin)
+                    ? new Dependency(origin, true, service)
+                    : new Dependency(caller, false, service);
+        }
+    }
+
+    /**
+     * Somebody who follows a service.
+     *
+     * @param follower a service, or else a caller
+     * @param registered whether it is a service
+     * @param service the service that is followed
+     */
+    public record Dependency(String follower, boolean registered, String service) {
+        private static final Comparator<Dependency> ORDER = Comparator.comparing(Dependency::service)
+                .thenComparing(Dependency::follower).thenComparing(Dependency::registered);
+    }
+
+    /**
+     * Who follows whom.
+     *
+     * @param streams each dependency with the number of its streams, by service and follower
+     * @param complete false if there are more
+     * @param unheard members that did not answer, by id
+     */
+    public record Graph(List<Map.Entry<Dependency, Integer>> streams, boolean complete, List<String> unheard) {}
+}
