@@ -1,18 +1,18 @@
-// Unsaved text, kept for this window until it is published, so that a lost session or a closed page loses nothing.
+// Unsaved text, kept for this window until the server has it, so that a lost session or a closed page loses nothing.
 'use strict';
 window.rosterDrafts = (() => {
   const key = name => 'roster.draft.' + name;
+  const SENT = 'sent';
   const drafts = {
     read(name) { try { return JSON.parse(sessionStorage.getItem(key(name))); } catch { return null; } },
     write(name, draft) { try { sessionStorage.setItem(key(name), JSON.stringify(draft)); } catch { /* too large or not allowed */ } },
     remove(name) { try { sessionStorage.removeItem(key(name)); } catch { /* nothing kept */ } },
+    sending(name) { drafts.write(SENT, name); },
   };
-  // A page that shows what is published: a draft with that very text has arrived.
-  const shown = document.querySelector('[data-published]');
-  if (shown) {
-    const draft = drafts.read(shown.dataset.published);
-    const text = shown.querySelector('[data-content]');
-    if (draft && text && draft.content.trimEnd() === text.textContent.trimEnd()) drafts.remove(shown.dataset.published);
-  }
+  // The page that the editor leads to says that it is done: the text has arrived.
+  const sent = drafts.read(SENT);
+  const fromEditor = /\/console\/ns\/[^/]+\/editor\b/.test(document.referrer);
+  if (sent && fromEditor && document.querySelector('main > .notice.done')) drafts.remove(sent);
+  drafts.remove(SENT);
   return drafts;
 })();

@@ -1,4 +1,4 @@
-package dev.roster.console.configs;
+package dev.roster.console.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

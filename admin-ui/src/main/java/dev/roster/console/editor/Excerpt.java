@@ -1,4 +1,4 @@
-package dev.roster.console.configs;
+package dev.roster.console.editor;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.roster.console.configs;
+package dev.roster.console.editor;
 
 import dev.roster.api.config.ConfigItem;
 import org.jspecify.annotations.Nullable;

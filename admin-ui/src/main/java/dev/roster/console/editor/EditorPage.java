@@ -1,0 +1,108 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ConfigChangeRequest.Action;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.console.diff.DiffView;
+import dev.roster.console.gateway.GatewayException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.servlet.ModelAndView;
+
+/** Makes the page of the editor for one request. Whatever the server answers, the page holds all that was typed. */
+final class EditorPage {
+    private final ModelAndView page = new ModelAndView("console/editor/editor");
+    private final Item item;
+    private final EditForm form;
+    private final NextStep step;
+    private @Nullable EditFlaw flaw;
+
+    EditorPage(Item item, EditForm form, NextStep step) {
+        this.item = item;
+        this.form = form;
+        this.step = step;
+        page.addObject("form", form).addObject("step", step).addObject("name", form.name())
+                .addObject("formats", ConfigFormat.values()).addObject("ready", false)
+                .addObject("verdict", "editor.verdict.unchecked");
+    }
+
+    /** Says why the page is shown again. The first reason counts. */
+    EditorPage with(@Nullable EditFlaw reason) {
+        if (flaw == null && reason != null) {
+            flaw = reason;
+            page.setStatus(HttpStatusCode.valueOf(reason.status()));
+            page.addObject("flaw", reason).addObject("excerpt",
+                    Excerpt.of(form.content(), reason.line(), reason.column()));
+        }
+        return this;
+    }
+
+    /** The page before anything was changed. */
+    ModelAndView untouched(Situation situation) {
+        show(situation);
+        return page.addObject("verdict", situation.current() == null ? "editor.verdict.new" : "editor.verdict.open");
+    }
+
+    /** The page with what the text would do now, as far as the server tells. */
+    ModelAndView checked(boolean split) {
+        if (flaw != null && (flaw.away() || flaw.field().equals("name"))) {
+            return page;
+        }
+        try {
+            return checked(Situation.of(item, step.set()), split);
+        } catch (GatewayException e) {
+            return with(EditFlaw.of(e)).page;
+        }
+    }
+
+    ModelAndView checked(Situation situation, boolean split) {
+        show(situation);
+        ConfigItem current = situation.current();
+        if (situation.hasUnseenDraft(step)) {
+            String theirs = item.findDraft(step.set()).map(EditForm::content).orElse("");
+            return behind("draft").addObject("theirs", DiffView.between(theirs, form.content(), false));
+        }
+        // A text that is published already, as after an answer that got lost, has nothing to merge.
+        if (form.base() != situation.version() && !form.isSameAs(current)) {
+            if (current == null) {
+                return behind("deleted");
+            }
+            Overtaken overtaken = Overtaken.of(item, form, current);
+            return behind("version").addObject("theirs", overtaken.theirs()).addObject("conflicts",
+                    overtaken.conflicts());
+        }
+        Preview preview = Preview.of(item, form, situation, split);
+        with(preview.flaw());
+        boolean ready = preview.publishable() && !preview.unchanged();
+        return page.addObject("form", form.onto(situation.version())).addObject("preview", preview)
+                .addObject("ready", ready).addObject("compared", ready ? form.fingerprint(situation) : "")
+                .addObject("verdict", verdict(situation, preview));
+    }
+
+    private void show(Situation situation) {
+        page.addObject("situation", situation).addObject("offers", situation.offers(step.way(), Action.PUBLISH));
+        if (step.set() != situation.setId()) {
+            with(EditFlaw.outdated("editor.flaw.set-ended"));
+            page.addObject("step", step.forDraft(0, ""));
+        }
+    }
+
+    private ModelAndView behind(String what) {
+        page.setStatus(HttpStatus.CONFLICT);
+        return page.addObject("behind", what).addObject("verdict", "editor.verdict.behind");
+    }
+
+    private static String verdict(Situation situation, Preview preview) {
+        if (preview.unchanged()) {
+            return "editor.verdict.same";
+        }
+        if (!preview.publishable()) {
+            return "editor.verdict.refused";
+        }
+        if (situation.isOpen(Way.PUBLISH, Action.PUBLISH)) {
+            return "editor.verdict.publish";
+        }
+        return situation.rules().reviewRequired() ? "editor.verdict.review" : "editor.verdict.draft";
+    }
+}

@@ -1,0 +1,44 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ChangeSetDraft;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a form says is to become of a change. It may lack any of its fields.
+ *
+ * @param way null until one is chosen
+ * @param set the change set whose draft is edited, 0 for none
+ * @param seen when that draft was saved, as the user knows it; empty if there was none
+ * @param into the change set that a new draft joins, 0 for a new one
+ * @param at when to publish, as it was typed
+ * @param comment why, empty if not said
+ * @param emergency why it cannot wait for review; counts only with the button that publishes without review
+ */
+record NextStep(@Nullable Way way, Long set, String seen, Long into, String at, String comment, String emergency) {
+    NextStep {
+        set = set == null ? 0 : Math.max(0, set);
+        seen = seen == null ? "" : seen;
+        into = into == null ? 0 : Math.max(0, into);
+        at = at == null ? "" : at;
+        comment = comment == null ? "" : comment.strip();
+        emergency = emergency == null ? "" : emergency.strip();
+    }
+
+    /** Of a page that was just opened. */
+    static NextStep first(Situation situation) {
+        ChangeSetDraft draft = situation.draft();
+        return new NextStep(null, situation.setId(), situation.draftSavedAt(), 0L, "",
+                draft == null ? "" : Objects.requireNonNullElse(draft.comment(), ""), "");
+    }
+
+    /** The same for another draft; for none if {@code otherSet} is 0. */
+    NextStep forDraft(long otherSet, String savedAt) {
+        return new NextStep(way, otherSet, savedAt, 0L, at, comment, emergency);
+    }
+
+    @Nullable
+    String commentOrNull() {
+        return comment.isEmpty() ? null : comment;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.PublishRequest;
+import dev.roster.console.diff.DiffView;
+import dev.roster.console.diff.Merge;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.gateway.ServerAwayException;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a text would do if it took the place of the current version.
+ *
+ * @param check null if the document is broken
+ * @param flaw why it is, null if it is not
+ * @param formerFormat null unless the format changes
+ * @param secrets how many values are encrypted, or will be
+ */
+record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @Nullable EditFlaw flaw,
+        @Nullable ConfigFormat formerFormat, long secrets) {
+    private static final Pattern SECRET = Pattern.compile("\\{(?:secret}|cipher}rs1\\.)");
+    /** What fits beside the editor; the difference shows all. */
+    private static final int MAX_PROPERTIES = 12;
+    private static final int MAX_VALUE_CHARS = 80;
+
+    /** A property that changes. A value is null where it is not set. */
+    record Property(String name, @Nullable String from, @Nullable String to) {}
+
+    static Preview of(Item item, EditForm form, Situation situation, boolean split) {
+        ConfigItem current = situation.current();
+        boolean unchanged = form.isSameAs(current);
+        String text = unchanged ? situation.content() : LineEnds.like(current, form.content());
+        ConfigCheck check = null;
+        EditFlaw flaw = null;
+        int mark = Merge.firstMark(text);
+        if (mark > 0 && Merge.firstMark(situation.content()) == 0) {
+            flaw = new EditFlaw(409, "content", "editor.flaw.conflict", null, mark, 1);
+        } else {
+            try {
+                check = item.api().ask(item.post("/check").body(new PublishRequest(form.format(), text, null)),
+                        ConfigCheck.class);
+            } catch (RefusedException e) {
+                flaw = EditFlaw.of(e);
+            } catch (ServerAwayException e) {
+                // A check changes nothing, whatever became of it.
+                throw new ServerAwayException("no answer to a check", false, e);
+            }
+        }
+        return new Preview(DiffView.between(situation.content(), text, split), unchanged, check, flaw,
+                current == null || current.format() == form.format() ? null : current.format(),
+                SECRET.matcher(text).results().count());
+    }
+
+    boolean publishable() {
+        return check != null && check.publishable();
+    }
+
+    /** Null where the server does not compare properties. */
+    public @Nullable ConfigComparison comparison() {
+        return check == null ? null : check.comparison();
+    }
+
+    /** The first of the properties that change. */
+    public List<Property> properties() {
+        ConfigComparison comparison = comparison();
+        return comparison == null
+                ? List.of()
+                : comparison.differences().stream().limit(MAX_PROPERTIES)
+                        .map(each -> new Property(each.name(), value(each.from()), value(each.to()))).toList();
+    }
+
+    public boolean moreProperties() {
+        ConfigComparison comparison = comparison();
+        return comparison != null && (!comparison.complete() || comparison.differences().size() > MAX_PROPERTIES);
+    }
+
+    private static @Nullable String value(@Nullable PropertyOrigin origin) {
+        if (origin == null) {
+            return null;
+        }
+        String value = origin.value();
+        if (value.codePointCount(0, value.length()) > MAX_VALUE_CHARS) {
+            return value.substring(0, value.offsetByCodePoints(0, MAX_VALUE_CHARS)) + "…";
+        }
+        return value.isEmpty() ? "\"\"" : value;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.ConfigChangeRequest.Action;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.console.diff.DiffView;
+import dev.roster.console.layout.Flash;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * A rollback, deletion or undeletion, as it would be now.
+ *
+ * @param base the current version; for an undeletion the one that records the deletion
+ * @param to the version whose document comes back, null for a deletion
+ */
+record Undo(Item item, Action action, Situation situation, long base, @Nullable Long to) {
+    /** Between a deletion and what it deleted lie only gray releases that were given up. */
+    private static final int MAX_VERSIONS = 100;
+
+    static Undo of(Item item, Action action, @Nullable Long to, long set) {
+        Situation situation = Situation.of(item, set);
+        if (action != Action.UNDELETE || situation.current() != null) {
+            return new Undo(item, action, situation, situation.version(), to);
+        }
+        List<ConfigVersion> history = item.api()
+                .list(item.get("/versions").query("limit", MAX_VERSIONS), ConfigVersion.class).items();
+        Long last = history.stream()
+                .filter(each -> each.action() != ConfigVersion.Action.DELETED
+                        && each.action() != ConfigVersion.Action.STAGED)
+                .map(ConfigVersion::version).findFirst().orElse(null);
+        return new Undo(item, action, situation, history.isEmpty() ? 0 : history.getFirst().version(), last);
+    }
+
+    boolean possible() {
+        return action == Action.UNDELETE ? to != null : situation.current() != null;
+    }
+
+    ConfigChangeRequest change(NextStep step) {
+        return new ConfigChangeRequest(item.name(), action, base, null, null, action == Action.ROLL_BACK ? to : null,
+                step.commentOrNull());
+    }
+
+    ModelAndView preview(boolean split, RedirectAttributes redirect) {
+        return possible() ? page(NextStep.first(situation), split) : elsewhere(redirect);
+    }
+
+    /** The page once more, with what was typed. It names the draft that it would replace by now. */
+    ModelAndView again(NextStep step, EditFlaw flaw, RedirectAttributes redirect) {
+        if (!possible()) {
+            return elsewhere(redirect);
+        }
+        ModelAndView page = page(step.set() == 0 ? step : step.forDraft(situation.setId(), situation.draftSavedAt()),
+                false);
+        page.setStatus(HttpStatusCode.valueOf(flaw.status()));
+        return page.addObject("flaw", flaw);
+    }
+
+    private ModelAndView page(NextStep step, boolean split) {
+        ConfigItem target = to == null ? null : item.getVersion(to);
+        return new ModelAndView("console/editor/undo").addObject("undo", this).addObject("name", item.name())
+                .addObject("path", action.name().replace("_", "").toLowerCase(Locale.ROOT))
+                .addObject("situation", situation).addObject("step", step).addObject("ready", true)
+                .addObject("offers", situation.offers(step.way(), action))
+                .addObject("shown", target == null ? situation.current() : target)
+                .addObject("diff",
+                        DiffView.between(situation.content(), target == null ? "" : target.content(), split));
+    }
+
+    /** A deleted item cannot be rolled back, but the editor publishes any of its versions anew. */
+    private ModelAndView elsewhere(RedirectAttributes redirect) {
+        if (action == Action.ROLL_BACK) {
+            Flash.problem(redirect, "undo.deleted", item.name());
+            return item.redirect("/editor?item={item}&version=" + to, redirect);
+        }
+        Flash.problem(redirect, action == Action.DELETE ? "undo.nothing.DELETE" : "undo.nothing.UNDELETE", item.name());
+        return item.redirect("/configs/{item}", redirect);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ConfigChangeRequest.Action;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.session.Rights;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Rollback, deletion and undeletion: changes without a text of their own. Each is shown first, and has the ways of an edit. */
+@Controller
+@RequestMapping("/console/ns/{ns}/configs/{item}")
+class UndoController {
+    private final Submissions submissions;
+
+    UndoController(Submissions submissions) {
+        this.submissions = submissions;
+    }
+
+    /**
+     * What a form asks for.
+     *
+     * @param base the version that its page showed as the last one
+     * @param urgent whether to publish without review
+     */
+    record Confirmation(long base, @Nullable Boolean urgent) {}
+
+    @GetMapping("/rollback")
+    ModelAndView previewRollback(@PathVariable String ns, @PathVariable String item, @RequestParam long to,
+            @RequestParam(defaultValue = "0") long set, @RequestParam(defaultValue = "") String view, Rights rights,
+            Api api, RedirectAttributes redirect) {
+        return Undo.of(editable(api, ns, item, rights), Action.ROLL_BACK, to, set).preview(view.equals("split"),
+                redirect);
+    }
+
+    @GetMapping("/delete")
+    ModelAndView previewDeletion(@PathVariable String ns, @PathVariable String item,
+            @RequestParam(defaultValue = "0") long set, Rights rights, Api api, RedirectAttributes redirect) {
+        return Undo.of(editable(api, ns, item, rights), Action.DELETE, null, set).preview(false, redirect);
+    }
+
+    @GetMapping("/undelete")
+    ModelAndView previewUndeletion(@PathVariable String ns, @PathVariable String item,
+            @RequestParam(defaultValue = "0") long set, Rights rights, Api api, RedirectAttributes redirect) {
+        return Undo.of(editable(api, ns, item, rights), Action.UNDELETE, null, set).preview(false, redirect);
+    }
+
+    @PostMapping("/rollback")
+    ModelAndView rollBack(@PathVariable String ns, @PathVariable String item, @RequestParam long to, Confirmation form,
+            NextStep step,
+            Rights rights, Api api, RedirectAttributes redirect) {
+        return submit(Undo.of(editable(api, ns, item, rights), Action.ROLL_BACK, to, step.set()), form, step, redirect);
+    }
+
+    @PostMapping("/delete")
+    ModelAndView delete(@PathVariable String ns, @PathVariable String item, Confirmation form, NextStep step,
+            Rights rights, Api api, RedirectAttributes redirect) {
+        return submit(Undo.of(editable(api, ns, item, rights), Action.DELETE, null, step.set()), form, step, redirect);
+    }
+
+    @PostMapping("/undelete")
+    ModelAndView undelete(@PathVariable String ns, @PathVariable String item, Confirmation form, NextStep step,
+            Rights rights, Api api, RedirectAttributes redirect) {
+        return submit(Undo.of(editable(api, ns, item, rights), Action.UNDELETE, null, step.set()), form, step,
+                redirect);
+    }
+
+    private ModelAndView submit(Undo undo, Confirmation form, NextStep step, RedirectAttributes redirect) {
+        Situation situation = undo.situation();
+        boolean urgent = Boolean.TRUE.equals(form.urgent());
+        EditFlaw flaw = undo.possible() && form.base() == undo.base()
+                ? submissions.findFlaw(situation, undo.action(), step, urgent).orElse(null)
+                : EditFlaw.outdated("undo.stale");
+        if (flaw == null) {
+            try {
+                return submissions.submit(undo.item(), situation, undo.change(step), step, urgent, redirect);
+            } catch (RefusedException e) {
+                flaw = EditFlaw.of(e);
+            }
+        }
+        return undo.again(step, flaw, redirect);
+    }
+
+    private static Item editable(Api api, String ns, String name, Rights rights) {
+        rights.require(Role.EDITOR, ns, Kind.ITEMS, name);
+        return new Item(api, ns, name);
+    }
+}

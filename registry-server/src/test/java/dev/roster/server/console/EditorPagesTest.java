@@ -1,0 +1,270 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.config.ConfigItem;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checking, comparing and publishing a text, also when somebody else is faster. */
+class EditorPagesTest extends EditingTest {
+
+    @Test
+    void showsDifferenceAndReachBeforeItPublishes() {
+        report("orders-1");
+        open("/editor?item=orders");
+        assertThat(content()).isEqualTo(FIRST);
+        assertThat(text("#go")).isEmpty();
+
+        press("check", Map.of("content", MINE, "comment", "why"));
+
+        assertThat(text("#verdict")).isEqualTo("1 line differs from version 1. It can be published.");
+        assertThat(text("del, ins")).isEqualTo("b: 1 b: 2");
+        assertThat(text("#effect")).contains("It reaches 1 client: orders");
+        assertThat(text("#go-PUBLISH")).isEqualTo("Publish 1 changed line to 1 client");
+        assertThat(current().version()).isEqualTo(1);
+
+        press("go-PUBLISH");
+
+        assertThat(browser.location()).endsWith("/configs/orders");
+        assertThat(browser.notice()).isEqualTo("“orders” is published as version 2.");
+        assertThat(current()).extracting(ConfigItem::content, ConfigItem::comment, ConfigItem::publishedBy)
+                .containsExactly(MINE, "why", "admin");
+    }
+
+    @Test
+    void publishesNoTextThatWasNotCompared() {
+        edit(MINE);
+
+        press("go-PUBLISH", Map.of("content", "a: 1\nb: 3\n"));
+
+        assertThat(current().version()).isEqualTo(1);
+        assertThat(text("[role=alert]")).contains("nothing was sent yet");
+        assertThat(text("ins")).isEqualTo("b: 3");
+        press("go-PUBLISH");
+        assertThat(current().content()).isEqualTo("a: 1\nb: 3\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n\n  a: 1\n", "no: newline", "crlf: 1\r\nthroughout: 2\r\n", "mixed: 1\r\nends: 2\n", "",
+            "a: x\t</textarea>&\"' 你好 \uD83D\uDE00 \u202E\n"})
+    void changesNothingThatTheUserDidNotChange(String content) {
+        publishMeanwhile(content);
+        open("/editor?item=orders");
+
+        press("check");
+
+        assertThat(text("#verdict")).endsWith("There is nothing to publish.");
+        assertThat(text("#go")).isEmpty();
+    }
+
+    @Test
+    void keepsTheLineEndsOfTheItemAndShowsSidesBesideEachOther() {
+        publishMeanwhile("a: 1\r\nb: 1\r\n");
+        edit("a: 1\nb: <i>\n");
+
+        press("side-by-side");
+
+        assertThat(browser.page().select("table.split .changed td").eachText()).containsExactly("2", "b: 1␍", "2",
+                "b: <i>␍");
+        press("go-PUBLISH");
+        assertThat(current().content()).isEqualTo("a: 1\r\nb: <i>\r\n");
+    }
+
+    @Test
+    void publishesAChangeOfFormatAlone() {
+        open("/editor?item=orders");
+        press("check", Map.of("format", "TEXT"));
+        assertThat(text("#difference .card-note")).isEqualTo("The format changes: YAML → Text");
+
+        press("go-PUBLISH");
+
+        open("/editor?item=orders");
+        assertThat(value("#format [selected]")).isEqualTo("TEXT");
+    }
+
+    @Test
+    void tellsWhereADocumentIsBrokenAtTheFirstStep() {
+        open("/editor?item=orders");
+
+        press("check", Map.of("content", "a: 1\nb: c: d\n", "comment", "why"));
+
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(text("#content-error p")).startsWith("Line 2, column 5: mapping values");
+        assertThat(text("#content-error pre")).contains("2 | b: c: d", "^");
+        assertThat(browser.page().select("#content").attr("aria-invalid")).isEqualTo("true");
+        assertThat(content()).isEqualTo("a: 1\nb: c: d\n");
+        assertThat(value("#comment")).isEqualTo("why");
+        assertThat(text("#go")).isEmpty();
+    }
+
+    @Test
+    void tellsWhatTheSchemaRefusesAndWhatHasNoEffect() {
+        call("PUT", "/configs/orders/schema", """
+                {"schema": "{\\"properties\\": {\\"a\\": {\\"maximum\\": 5}}}"}""");
+
+        edit("a: 6\nspring.profiles.active: eu\n");
+
+        assertThat(text("#findings .down")).isEqualTo("Line 1 does not fit the schema");
+        assertThat(text("#findings .warning")).isEqualTo("Line 2 may not do what it seems to");
+        assertThat(text("#verdict")).endsWith("It cannot be published as it is.");
+        assertThat(text("#go")).isEmpty();
+    }
+
+    @Test
+    void editsAroundASecretWithoutShowingIt() {
+        publishMeanwhile("a: 1\npassword: \"{secret}hunter2\"\n");
+        open("/editor?item=orders");
+
+        press("check", Map.of("content", content().replace("a: 1", "a: 2")));
+
+        assertThat(browser.body()).contains("1 secret, stored encrypted").doesNotContain("hunter2");
+        press("go-PUBLISH");
+        assertThat(current().version()).isEqualTo(3);
+    }
+
+    @Test
+    void mergesWhatSomebodyPublishedAfterTheCheck() {
+        edit(MINE);
+        publishMeanwhile("a: 2\nb: 1\n");
+
+        press("go-PUBLISH", Map.of("comment", "mine"));
+
+        assertThat(browser.status()).isEqualTo(409);
+        assertThat(text("#behind")).contains("admin published version 2", "fit together");
+        assertThat(text("#theirs ins")).isEqualTo("a: 2");
+        assertThat(content()).isEqualTo(MINE);
+        press("check");
+        assertThat(text("#go")).as("checking again settles nothing").isEmpty();
+
+        press("merge");
+        press("go-PUBLISH");
+
+        assertThat(current()).extracting(ConfigItem::content, ConfigItem::comment).containsExactly("a: 2\nb: 2\n",
+                "mine");
+    }
+
+    @Test
+    void publishesNoMarksOfAConflictEvenWhereTheFormatAllowsThem() {
+        edit(MINE);
+        publishMeanwhile("a: 1\nb: 3\n");
+        press("check", Map.of("format", "TEXT"));
+
+        press("merge");
+
+        assertThat(content()).isEqualTo("a: 1\n<<<<<<< yours\nb: 2\n======= theirs\nb: 3\n>>>>>>> end\n");
+        assertThat(text("#content-error")).startsWith("Line 2, column 1: You both changed this place.");
+        assertThat(text("#go")).isEmpty();
+    }
+
+    @Test
+    void noticesThatItsTextIsPublishedAlready() {
+        edit(MINE);
+        publishMeanwhile(MINE);
+
+        press("go-PUBLISH");
+
+        assertThat(text("#verdict")).startsWith("The text is the same as version 2.");
+    }
+
+    @Test
+    void noticesThatANewNameIsTaken() {
+        open("/editor?name=orders");
+        press("check", Map.of("content", "c: 1\n"));
+        assertThat(text("#behind")).contains("an item of this name already");
+
+        press("overrule");
+
+        assertThat(text("#difference del")).isEqualTo("a: 1 b: 1");
+        assertThat(current().version()).isEqualTo(1);
+    }
+
+    @Test
+    void publishesAnewWhatWasDeletedMeanwhile() {
+        edit(MINE);
+        deleteMeanwhile();
+        press("go-PUBLISH");
+        assertThat(text("#behind")).contains("was deleted");
+
+        press("overrule");
+        press("go-PUBLISH");
+
+        assertThat(current()).extracting(ConfigItem::content, ConfigItem::version).containsExactly(MINE, 3L);
+    }
+
+    @Test
+    void beginsWithAnEarlierVersion() {
+        publishMeanwhile(MINE);
+
+        open("/editor?item=orders&version=1");
+
+        assertThat(content()).isEqualTo(FIRST);
+        assertThat(text("#verdict")).startsWith("1 line differs from version 2.");
+    }
+
+    @Test
+    void takesAMebibyteAndKeepsATextThatIsLarger() {
+        String large = "# 你好\n".repeat(110_000);
+        publishMeanwhile(large);
+
+        edit(large + "#".repeat(100_000));
+        assertThat(browser.status()).isIn(400, 413);
+        assertThat(content()).hasSize(large.length() + 100_000);
+
+        press("check", Map.of("content", large + "end: true\n"));
+        assertThat(text("ins")).isEqualTo("end: true");
+        press("go-PUBLISH");
+        assertThat(current().content()).isEqualTo(large + "end: true\n");
+    }
+
+    @Test
+    void asksForANameThatTheUserMayPublishUnder() {
+        call("PUT", "/grants/user:" + user("cart-editor", "none"),
+                "{\"grants\":[{\"role\":\"editor\",\"kind\":\"items\",\"name\":\"cart*\"}]}");
+        browser = newBrowser().signIn("cart-editor");
+        open("/editor");
+
+        press("check", Map.of("name", " ", "content", MINE));
+        assertThat(text("#name-error")).isEqualTo("Give it a name.");
+        press("check", Map.of("name", "cart eu"));
+        assertThat(text("#name-error")).startsWith("Letters, digits");
+        assertThat(value("#name")).isEqualTo("cart eu");
+        press("check", Map.of("name", "orders"));
+        assertThat(browser.status()).isEqualTo(403);
+        assertThat(text("#name-error")).contains("not under this name");
+
+        press("check", Map.of("name", "cart-eu"));
+        assertThat(value("[name=way][disabled]")).isEqualTo("GRAY");
+        assertThat(text("ins")).isEqualTo("a: 1 b: 2");
+        press("go-PUBLISH");
+        assertThat(browser.notice()).isEqualTo("“cart-eu” is published as version 1.");
+    }
+
+    @Test
+    void refusesReaders() {
+        browser = newBrowser().signIn(user("items-reader", "reader"));
+
+        for (String page : List.of("/editor?item=orders", "/editor/steps?item=orders&set=1", "/configs/orders/delete",
+                "/configs/orders/undelete", "/configs/orders/rollback?to=1")) {
+            open(page);
+            assertThat(browser.status()).as(page).isEqualTo(403);
+        }
+        browser.post("/console/ns/" + namespace + "/editor/submit",
+                Map.of("_csrf", value("[name=_csrf]"), "name", "orders", "base", "1"));
+        assertThat(text("h1")).isEqualTo("You may not do this");
+    }
+
+    @Test
+    void refusesAFormWithoutAVersion() {
+        open("/editor");
+        String token = value("[name=_csrf]");
+
+        press("check", Map.of("name", "x", "base", "one"));
+        assertThat(browser.status()).isEqualTo(400);
+        browser.post("/console/ns/" + namespace + "/editor", Map.of("_csrf", token));
+        assertThat(browser.status()).isEqualTo(400);
+    }
+}
