@@ -76,7 +76,10 @@ public final class ApiCall {
         return query("prefix", page.prefix()).query("limit", page.limit()).query("cursor", page.cursor());
     }
 
-    /** Returns this call with what is sent: bytes as they are, all else as JSON. */
+    /**
+     * Returns this call with what is sent: bytes as they are, what a {@link java.net.http.HttpRequest.BodyPublisher} gives (such
+     * as a file of any size) as it comes, all else as JSON.
+     */
     public ApiCall body(Object body) {
         return new ApiCall(call.withBody(body));
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param target path and query below {@code /api/v1}, encoded
  * @param route path with the names of fields in place of their values
  * @param headers further headers
- * @param body what to send: bytes as they are, all else as JSON; null for nothing
+ * @param body what to send: bytes and what a body publisher gives as they are, all else as JSON; null for nothing
  * @param repeat when it may be sent again
  * @param patience for how long the server was asked to wait before it answers
  */

@@ -110,13 +110,10 @@ final class Transport {
     private HttpRequest.Builder request(URI address, Call call, Supplier<Credentials> credentials) {
         Object body = call.body();
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + BASE + call.target()))
-                .setHeader("Accept", JSON).method(call.method(),
-                        body == null
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers
-                                        .ofByteArray(body instanceof byte[] bytes ? bytes : Json.write(body)));
+                .setHeader("Accept", JSON).method(call.method(), publisher(body));
         if (body != null) {
-            request.setHeader("Content-Type", body instanceof byte[] ? BYTES : JSON);
+            request.setHeader("Content-Type",
+                    body instanceof byte[] || body instanceof HttpRequest.BodyPublisher ? BYTES : JSON);
         }
         if (call.repeat() == Call.Repeat.READ && floor.revision() > 0) {
             request.setHeader("Roster-Min-Revision", Long.toString(floor.revision()));
@@ -124,6 +121,15 @@ final class Transport {
         authorization(credentials).ifPresent(value -> request.setHeader("Authorization", value));
         call.headers().forEach(request::setHeader);
         return request;
+    }
+
+    private static HttpRequest.BodyPublisher publisher(@Nullable Object body) {
+        if (body instanceof HttpRequest.BodyPublisher publisher) {
+            return publisher;
+        }
+        return body == null
+                ? HttpRequest.BodyPublishers.noBody()
+                : HttpRequest.BodyPublishers.ofByteArray(body instanceof byte[] bytes ? bytes : Json.write(body));
     }
 
     // The supplier is the caller's: whatever it throws means that the request cannot be made now.

@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Authenticator;
 import java.net.ConnectException;
 import java.net.CookieHandler;
@@ -25,17 +26,22 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.client.BytesRequestContent;
-import org.eclipse.jetty.client.CompletableResponseListener;
-import org.eclipse.jetty.client.ContentResponse;
+import org.eclipse.jetty.client.InputStreamRequestContent;
+import org.eclipse.jetty.client.InputStreamResponseListener;
 import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpCookieStore;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.MemoryEndPointPipe;
 import org.eclipse.jetty.server.ForwardedRequestCustomizer;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -50,12 +56,17 @@ import org.jspecify.annotations.Nullable;
  * listens, what its certificate says and whether it wants one of its callers; and since nobody else comes in this way,
  * {@code X-Forwarded-For} is believed here.
  *
- * <p>Answers are gathered before they are given, so it is not for streams. It follows no redirects and keeps no cookies.
+ * <p>Large bodies, such as backups, pass in pieces both ways. It follows no redirects and keeps no cookies.
  */
 final class InnerHttpClient extends HttpClient {
 
-    /** Far more than any answer that a page is made from. */
-    private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
+    /** What may be under way in one direction before the sender waits: more than any answer that a page is made from. */
+    private static final int MAX_PENDING_BYTES = 16 * 1024 * 1024;
+
+    private static final int PIECE_BYTES = 16 * 1024;
+
+    /** After which a body that does not move is given up, unless its request has more time. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** Requests that are under way at once; others wait until one of them is answered. */
     private static final int MAX_CONNECTIONS = 1024;
@@ -77,7 +88,15 @@ final class InnerHttpClient extends HttpClient {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
-        MemoryConnector connector = new MemoryConnector(server, new HttpConnectionFactory(configuration));
+        MemoryConnector connector = new MemoryConnector(server, new HttpConnectionFactory(configuration)) {
+            @Override
+            public EndPoint.Pipe connect() {
+                MemoryEndPointPipe pipe = (MemoryEndPointPipe) super.connect();
+                pipe.setLocalEndPointMaxCapacity(MAX_PENDING_BYTES);
+                pipe.setRemoteEndPointMaxCapacity(MAX_PENDING_BYTES);
+                return pipe;
+            }
+        };
         // Its metrics have the name.
         connector.setName("console");
         server.addConnector(connector);
@@ -121,23 +140,25 @@ final class InnerHttpClient extends HttpClient {
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> handler)
             throws IOException, InterruptedException {
+        long patienceMillis = request.timeout().orElse(IDLE).toMillis();
+        Request translated = translate(request).idleTimeout(Math.max(patienceMillis, IDLE.toMillis()),
+                TimeUnit.MILLISECONDS);
+        InputStreamResponseListener listener = new InputStreamResponseListener();
+        // Jetty may answer on the thread that sends or reads, and that of the caller has a request of its own.
+        client.getExecutor().execute(() -> translated.send(listener));
         try {
-            Request translated = translate(request);
-            // Jetty may answer on the thread that sends, and that of the caller has a request of its own.
-            ContentResponse response = CompletableFuture
-                    .supplyAsync(() -> new CompletableResponseListener(translated, MAX_ANSWER_BYTES).send().join(),
-                            client.getExecutor())
-                    .get();
+            Response response = listener.get(patienceMillis, TimeUnit.MILLISECONDS);
             Head head = new Head(response.getStatus(), headers(response.getHeaders()));
             BodySubscriber<T> body = handler.apply(head);
-            body.onSubscribe(new Whole());
-            body.onNext(List.of(ByteBuffer.wrap(response.getContent())));
-            body.onComplete();
+            client.getExecutor().execute(() -> new Delivery().run(listener.getInputStream(), body));
             return new Answer<>(request, head.statusCode(), head.headers(), body.getBody().toCompletableFuture().get());
+        } catch (TimeoutException e) {
+            var _ = translated.abort(e);
+            throw new HttpTimeoutException("no answer within " + patienceMillis + " ms");
+        } catch (InterruptedException e) {
+            var _ = translated.abort(e);
+            throw e;
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof TimeoutException late) {
-                throw new HttpTimeoutException(String.valueOf(late.getMessage()));
-            }
             throw new IOException("the server of this process broke off: " + e.getCause(), e.getCause());
         }
     }
@@ -155,14 +176,20 @@ final class InnerHttpClient extends HttpClient {
                         headers.put(FORWARDED_FOR, "127.0.0.1");
                     }
                 });
-        request.timeout().ifPresent(limit -> translated.timeout(limit.toMillis(), TimeUnit.MILLISECONDS));
         request.bodyPublisher().filter(body -> body.contentLength() != 0)
-                .ifPresent(body -> translated.body(new BytesRequestContent(gather(body))));
+                .ifPresent(body -> translated.body(content(body)));
         return translated;
     }
 
-    private static byte[] gather(HttpRequest.BodyPublisher body) {
-        BodySubscriber<byte[]> whole = BodySubscribers.ofByteArray();
+    private static Request.Content content(HttpRequest.BodyPublisher body) {
+        if (body.contentLength() > 0 && body.contentLength() <= MAX_PENDING_BYTES) {
+            return new BytesRequestContent(read(body, BodySubscribers.ofByteArray()));
+        }
+        return new InputStreamRequestContent("application/octet-stream", read(body, BodySubscribers.ofInputStream()),
+                new ByteBufferPool.Sized(ByteBufferPool.NON_POOLING, false, PIECE_BYTES));
+    }
+
+    private static <T> T read(HttpRequest.BodyPublisher body, BodySubscriber<T> whole) {
         body.subscribe(new Flow.Subscriber<>() {
             @Override
             public void onSubscribe(Flow.Subscription subscription) {
@@ -193,14 +220,45 @@ final class InnerHttpClient extends HttpClient {
         return HttpHeaders.of(headers, (name, value) -> true);
     }
 
-    /** Of an answer that is given at once, however much was asked for. */
-    private static final class Whole implements Flow.Subscription {
+    /** Hands an answer on, piece by piece, as fast as its reader asks for it. */
+    private static final class Delivery implements Flow.Subscription {
+
+        /** More pieces than any answer has: what a reader gets who asks for all. */
+        private static final int ALL = 1 << 28;
+
+        private final Semaphore demand = new Semaphore(0);
+        private volatile boolean cancelled;
+
+        void run(InputStream answer, BodySubscriber<?> reader) {
+            reader.onSubscribe(this);
+            try (answer) {
+                for (byte[] piece = answer.readNBytes(PIECE_BYTES); piece.length > 0; piece = answer
+                        .readNBytes(PIECE_BYTES)) {
+                    demand.acquireUninterruptibly();
+                    if (cancelled) {
+                        return;
+                    }
+                    reader.onNext(List.of(ByteBuffer.wrap(piece)));
+                }
+            } catch (IOException e) {
+                reader.onError(e);
+                return;
+            }
+            reader.onComplete();
+        }
 
         @Override
-        public void request(long parts) {}
+        public void request(long pieces) {
+            if (demand.availablePermits() < ALL) {
+                demand.release((int) Math.min(pieces, ALL));
+            }
+        }
 
         @Override
-        public void cancel() {}
+        public void cancel() {
+            cancelled = true;
+            demand.release();
+        }
     }
 
     @Override
