@@ -43,10 +43,11 @@ final class AuditController {
             @RequestParam(required = false) @Nullable String action,
             @RequestParam(required = false) @Nullable String outcome,
             @RequestParam(required = false) @Nullable String target,
+            @RequestParam(required = false) @Nullable String namespace,
             @RequestParam(required = false) @Nullable Instant from,
             @RequestParam(required = false) @Nullable Instant to, PageQuery page, HttpServletResponse response) {
         AuditQuery query = new AuditQuery(checked("user", user), checked("action", action),
-                checked("outcome", outcome), checked("target", target), from, to);
+                checked("outcome", outcome), checked("target", target), from, to, checked("namespace", namespace));
         Cursor cursor = page.cursor();
         AuditPage found = trail.list(caller, query, page.limit(), cursor == null ? null : cursor.revision(),
                 cursor == null ? null : number(cursor));

@@ -1,5 +1,6 @@
 package dev.roster.server.security.audit;
 
+import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
@@ -13,6 +14,7 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -103,19 +105,28 @@ public final class AuditTrail {
      * What is looked for in the audit log; null stands for anything.
      *
      * @param caller name of the user
-     * @param action what the action begins with, such as {@code config.}
-     * @param outcome {@code done}, or the code of a problem
+     * @param action what the action begins with, such as {@code config.}; several beginnings have commas between them
+     * @param outcome {@code done}, the code of a problem, or {@code refused} for any problem
      * @param target what a value of the target, or the name of what was changed, has, upper and lower case being the same
      * @param from no earlier
      * @param to earlier than this
+     * @param namespace the namespace of the target
      */
     public record AuditQuery(@Nullable String caller, @Nullable String action, @Nullable String outcome,
-            @Nullable String target, @Nullable Instant from, @Nullable Instant to) {
+            @Nullable String target, @Nullable Instant from, @Nullable Instant to, @Nullable String namespace) {
+
+        /** Looks in all namespaces, and at what belongs to none. */
+        public AuditQuery(@Nullable String caller, @Nullable String action, @Nullable String outcome,
+                @Nullable String target, @Nullable Instant from, @Nullable Instant to) {
+            this(caller, action, outcome, target, from, to, null);
+        }
 
         boolean matches(AuditEntry entry) {
             return (caller == null || caller.equals(entry.caller()))
-                    && (action == null || entry.action().startsWith(action))
-                    && (outcome == null || outcome.equals(entry.outcome()))
+                    && (action == null || Arrays.stream(action.split(",")).anyMatch(entry.action()::startsWith))
+                    && (outcome == null || outcome.equals(entry.outcome())
+                            || (outcome.equals("refused") && !entry.outcome().equals(AuditLog.DONE)))
+                    && (namespace == null || namespace.equals(entry.target().get("namespace")))
                     && (target == null || hasTarget(entry, target))
                     && (from == null || !entry.at().isBefore(from)) && (to == null || entry.at().isBefore(to));
         }

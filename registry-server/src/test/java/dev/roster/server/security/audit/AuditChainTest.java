@@ -201,6 +201,9 @@ class AuditChainTest extends AuditFixture {
         assertThat(find(new AuditQuery("the-admin", null, null, null, null, null))).containsExactly(3L);
         assertThat(find(new AuditQuery(null, "thing.", null, null, null, null))).containsExactly(2L, 1L);
         assertThat(find(new AuditQuery(null, null, "forbidden", null, null, null))).containsExactly(3L);
+        assertThat(find(new AuditQuery(null, null, "refused", null, null, null))).containsExactly(3L);
+        assertThat(find(new AuditQuery(null, "lock.,thing.", null, null, null, null))).containsExactly(2L, 1L);
+        assertThat(find(new AuditQuery(null, null, null, null, null, null, "elsewhere"))).isEmpty();
         assertThat(find(new AuditQuery(null, null, null, "eve", null, null))).containsExactly(3L);
         assertThat(find(new AuditQuery(null, null, null, "THING n2", null, null))).containsExactly(2L);
         assertThat(find(new AuditQuery(null, null, null, null, local.clock.instant(), null))).containsExactly(3L, 2L);
