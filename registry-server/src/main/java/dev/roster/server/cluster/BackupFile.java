@@ -3,6 +3,7 @@ package dev.roster.server.cluster;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyValue;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 
 /** A backup in a file that was read from end to end and is whole. */
 public final class BackupFile {
@@ -40,6 +42,11 @@ public final class BackupFile {
 
     /** Does so for a program that knows a data version. */
     static BackupFile check(Path path, String name, DataVersion known) throws IOException {
+        return check(path, name, known, _ -> {});
+    }
+
+    /** Does so, and tells every key; what was told is worth nothing if this throws. */
+    static BackupFile check(Path path, String name, DataVersion known, Consumer<KeyValue> keys) throws IOException {
         switch (identify(path)) {
             case FOREIGN -> throw new UnusableBackupException(name + " is not a backup of Roster.",
                     "Give the file that 'bin/roster backup' or GET /api/v1/cluster/backup wrote.");
@@ -48,7 +55,7 @@ public final class BackupFile {
             }
         }
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path), 1 << 16)) {
-            BackupReader.Contents contents = BackupReader.check(new DataInputStream(file));
+            BackupReader.Contents contents = BackupReader.read(new DataInputStream(file), keys);
             if (file.read() >= 0) {
                 throw new CorruptStateException("there are bytes behind the seal");
             }

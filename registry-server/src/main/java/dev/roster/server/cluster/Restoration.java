@@ -1,8 +1,10 @@
 package dev.roster.server.cluster;
 
 import dev.roster.server.cluster.BackupFile.UnusableBackupException;
+import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.CommandResult.Restored;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -69,6 +71,33 @@ public final class Restoration {
      * @throws UnusableBackupException if it can't be restored
      */
     public Optional<RestoreOutcome> receive(InputStream backup) throws IOException {
+        return withFile(backup, file -> RestoreOutcome.of(restore(BackupFile.check(file, "The body"), false)));
+    }
+
+    /**
+     * Takes a backup from a caller, checks it wholly, and tells what it holds. Nothing is changed, and the file is not kept.
+     *
+     * @param user name of a user to look for
+     * @return empty if a restoration or another inspection is under way
+     * @throws UnusableBackupException if it is not whole, or too large to be restored
+     */
+    public Optional<Inspection> inspect(InputStream backup, String user) throws IOException {
+        return withFile(backup, file -> {
+            KeyCensus census = new KeyCensus(user);
+            BackupFile checked = BackupFile.check(file, "The file", DataVersion.NEWEST, census::add);
+            requireRoom(checked);
+            BackupReader.BackupHeader header = checked.contents().header();
+            return new Inspection(header.origin(), header.revision().value(), header.time(), census,
+                    KeyCensus.of(store.view(), user));
+        });
+    }
+
+    @FunctionalInterface
+    private interface FileUse<T> {
+        T apply(Path file) throws IOException;
+    }
+
+    private <T> Optional<T> withFile(InputStream backup, FileUse<T> use) throws IOException {
         if (!turn.tryAcquire()) {
             return Optional.empty();
         }
@@ -77,7 +106,7 @@ public final class Restoration {
             try (OutputStream output = Files.newOutputStream(file)) {
                 copy(backup, output);
             }
-            return Optional.of(RestoreOutcome.of(restore(BackupFile.check(file, "The body"), false)));
+            return Optional.of(use.apply(file));
         } finally {
             Files.deleteIfExists(file);
             turn.release();
@@ -128,12 +157,7 @@ public final class Restoration {
                     + ", which not all members know.",
                     "Nothing was changed. 'bin/roster members' tells which member is away or runs an older program: upgrade it first.");
         }
-        long bytes = file.contents().bytes();
-        if (bytes > maxBytes) {
-            throw new UnusableBackupException("What the backup holds takes %d MiB of memory, %d MiB are allowed."
-                    .formatted((bytes >> 20) + 1, maxBytes >> 20),
-                    "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
-        }
+        requireRoom(file);
         String prefix = "cluster/restore/part/" + file.id() + "/";
         boolean restored = false;
         try {
@@ -146,6 +170,15 @@ public final class Restoration {
             if (!restored) {
                 removeParts(prefix);
             }
+        }
+    }
+
+    private void requireRoom(BackupFile file) {
+        long bytes = file.contents().bytes();
+        if (bytes > maxBytes) {
+            throw new UnusableBackupException("What the backup holds takes %d MiB of memory, %d MiB are allowed."
+                    .formatted((bytes >> 20) + 1, maxBytes >> 20),
+                    "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
         }
     }
 
@@ -177,6 +210,17 @@ public final class Restoration {
             // They cost memory and nothing else, and the failure that led here is the one to tell.
         }
     }
+
+    /**
+     * What a backup holds, beside what it would replace.
+     *
+     * @param origin whose state it is, for people: the members of the cluster
+     * @param revision the revision that it shows
+     * @param time when it was made
+     * @param inBackup what it holds
+     * @param inCluster what this member holds now
+     */
+    public record Inspection(String origin, long revision, Instant time, KeyCensus inBackup, KeyCensus inCluster) {}
 
     /**
      * What was restored, for edges, which do not know the store.

@@ -60,7 +60,15 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         // A backup is as large as the state. It goes to the disk in pieces, one at a time, and only from an admin.
-        return !hasBody(request) || request.getRequestURI().equals("/api/v1/cluster/restore");
+        return !hasBody(request) || isBackup(request);
+    }
+
+    private static boolean isBackup(HttpServletRequest request) {
+        return switch (request.getRequestURI()) {
+            case "/api/v1/cluster/restore", "/api/v1/cluster/backup/inspection" -> true;
+            case "/console/cluster/restore/file" -> is(request, "multipart/form-data");
+            default -> false;
+        };
     }
 
     private static boolean hasBody(HttpServletRequest request) {

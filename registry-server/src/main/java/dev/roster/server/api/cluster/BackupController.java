@@ -1,13 +1,18 @@
 package dev.roster.server.api.cluster;
 
+import dev.roster.api.cluster.BackupContents;
+import dev.roster.api.cluster.Inventory;
 import dev.roster.api.cluster.RestoreResult;
 import dev.roster.server.cluster.BackupFile.UnusableBackupException;
 import dev.roster.server.cluster.Backups;
+import dev.roster.server.cluster.KeyCensus;
 import dev.roster.server.cluster.Restoration;
 import dev.roster.server.cluster.Restoration.RestoreOutcome;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemReport;
@@ -79,14 +84,39 @@ final class BackupController {
         }
         try {
             RestoreOutcome outcome = received(request.getInputStream())
-                    .orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                            "Another restoration is under way on this member")));
+                    .orElseThrow(BackupController::busy);
             RevisionHeader.set(response, outcome.revision());
             return new RestoreResult(outcome.origin(), outcome.backupRevision(), outcome.backupTime(),
                     outcome.revision());
         } catch (UnusableBackupException e) {
-            throw new ProblemException(
-                    ProblemReport.of(ProblemKind.INVALID_DOCUMENT, e.getMessage() + " " + e.action()));
+            throw unusable(e);
         }
+    }
+
+    @PostMapping(path = "/api/v1/cluster/backup/inspection", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @RequiresRole(Role.ADMIN)
+    @NotAudited(because = "it changes nothing")
+    BackupContents inspect(Caller caller, HttpServletRequest request) throws IOException {
+        try {
+            Restoration.Inspection found = restoration.inspect(request.getInputStream(), caller.name())
+                    .orElseThrow(BackupController::busy);
+            return new BackupContents(found.origin(), found.revision(), found.time(), inventory(found.inBackup()),
+                    inventory(found.inCluster()), found.inBackup().hasUser());
+        } catch (UnusableBackupException e) {
+            throw unusable(e);
+        }
+    }
+
+    private static Inventory inventory(KeyCensus census) {
+        return new Inventory(census.services(), census.instances(), census.items(), census.users());
+    }
+
+    private static ProblemException busy() {
+        return new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
+                "Another restoration is under way on this member, or a backup is being inspected"));
+    }
+
+    private static ProblemException unusable(UnusableBackupException e) {
+        return new ProblemException(ProblemReport.of(ProblemKind.INVALID_DOCUMENT, e.getMessage() + " " + e.action()));
     }
 }

@@ -1,11 +1,16 @@
 package dev.roster.server.api.cluster;
 
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.cluster.MemberUsage;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -13,9 +18,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class ClusterController {
     private final ClusterView cluster;
+    private final UsageSurvey survey;
 
-    ClusterController(ClusterView cluster) {
+    ClusterController(ClusterView cluster, UsageSurvey survey) {
         this.cluster = cluster;
+        this.survey = survey;
     }
 
     /** Clients say with everything that they read how fresh it must be; this must be answered without a leader, too. */
@@ -29,5 +36,21 @@ final class ClusterController {
                                 member.reachable(), member.version(), member.dataVersion()))
                         .toList(),
                 state.dataVersion());
+    }
+
+    @GetMapping("/api/v1/cluster/usage")
+    @RequiresRole(Role.READER)
+    ClusterUsage usage() {
+        ClusterState state = cluster.state();
+        Map<String, UsageSurvey.Usage> answers = survey.ask(state);
+        UsageSurvey.Usage leader = state.leader() == null ? null : answers.get(state.leader());
+        return new ClusterUsage(
+                answers.entrySet().stream().map(answer -> usage(answer.getKey(), answer.getValue(), leader)).toList());
+    }
+
+    private static MemberUsage usage(String member, UsageSurvey.Usage usage, UsageSurvey.@Nullable Usage leader) {
+        return new MemberUsage(member, leader == null ? null : Math.max(0, leader.revision() - usage.revision()),
+                usage.heap().used(), usage.heap().limit(), usage.diskFreeBytes(), usage.diskFull(),
+                usage.state().used(), usage.state().limit(), usage.streams().used(), usage.streams().limit());
     }
 }

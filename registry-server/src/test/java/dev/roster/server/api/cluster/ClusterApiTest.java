@@ -1,5 +1,12 @@
 package dev.roster.server.api.cluster;
 
+import dev.roster.api.cluster.BackupContents;
+import dev.roster.api.cluster.ClusterUsage;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.cluster.ClusterStatus;
@@ -74,6 +81,57 @@ class ClusterApiTest extends ServerTest {
         assertThat(refusal(send(json(asAdmin("/api/v1/cluster/leader"), "PUT", "{\"id\": \"member-1\"}"))))
                 .isEqualTo("409 conflict");
         assertThat(send(get("/api/v1/cluster/members/member-1").DELETE()).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void tellsHowNearMembersAreToTheirLimits() {
+        ClusterUsage usage = read(send(asAdmin("/api/v1/cluster/usage")), ClusterUsage.class);
+
+        assertThat(usage.members()).singleElement().satisfies(member -> {
+            assertThat(member.behind()).isZero();
+            assertThat(member.heapBytes()).isBetween(1L, member.maxHeapBytes());
+            assertThat(member.stateBytes()).isBetween(1L, member.maxStateBytes());
+            assertThat(member.streams()).isLessThan(member.maxStreams());
+            assertThat(member.diskFreeBytes()).isPositive();
+            assertThat(member.diskFull()).isFalse();
+        });
+    }
+
+    @Test
+    void tellsWhatABackupHoldsBesideWhatItWouldReplace() throws Exception {
+        byte[] before = backup();
+        String here = "/api/v1/namespaces/inspected";
+        send(json(asAdmin(here + "/configs/orders"), "PUT", "{\"format\":\"yaml\",\"content\":\"a: 1\"}"));
+        send(json(asAdmin(here + "/services/orders/instances/a"), "PUT",
+                "{\"host\":\"127.0.0.1\",\"port\":80,\"persistent\":true}"));
+
+        BackupContents contents = read(inspect(before), BackupContents.class);
+
+        assertThat(contents.origin()).isEqualTo("member-1");
+        assertThat(contents.hasCaller()).isTrue();
+        assertThat(contents.inBackup().users()).isPositive().isEqualTo(contents.inCluster().users());
+        assertThat(contents.inCluster().items()).isEqualTo(contents.inBackup().items() + 1);
+        assertThat(contents.inCluster().services()).isPositive();
+        assertThat(contents.inCluster().instances()).isPositive();
+    }
+
+    @Test
+    void refusesToInspectWhatIsNoWholeBackup() throws Exception {
+        byte[] whole = backup();
+
+        assertThat(problem(inspect(Arrays.copyOf(whole, whole.length - 1))).detail()).contains("cut short");
+        assertThat(problem(inspect(new byte[3 << 20])).detail()).contains("is not a backup");
+    }
+
+    private byte[] backup() throws IOException, InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(asAdmin("/api/v1/cluster/backup").build(), BodyHandlers.ofByteArray()).body();
+        }
+    }
+
+    private HttpResponse<String> inspect(byte[] file) {
+        return send(asAdmin("/api/v1/cluster/backup/inspection").header("Content-Type", "application/octet-stream")
+                .POST(BodyPublishers.ofByteArray(file)));
     }
 
     private static String refusal(HttpResponse<String> response) {

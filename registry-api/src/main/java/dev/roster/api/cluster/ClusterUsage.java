@@ -1,0 +1,15 @@
+package dev.roster.api.cluster;
+
+import java.util.List;
+
+/**
+ * How near the members are to their limits.
+ *
+ * @param members those that have answered, ordered by id; one that is away, or a server of 0.1.0, is left out
+ */
+public record ClusterUsage(List<MemberUsage> members) {
+
+    public ClusterUsage {
+        members = List.copyOf(members);
+    }
+}

@@ -1,0 +1,21 @@
+package dev.roster.api.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member uses, and what it may use.
+ *
+ * @param member its id
+ * @param behind revisions that the leader has applied and it has not; null if no leader has told its own. Members are asked at
+ *     about the same time, so a few are usual while clients write
+ * @param heapBytes heap in use, garbage included
+ * @param maxHeapBytes the largest that the heap may become
+ * @param diskFreeBytes room on the disk of its log
+ * @param diskFull whether that is so little that it refuses new data
+ * @param stateBytes memory that keys, values and leases take
+ * @param maxStateBytes the size of the state from which it refuses new data
+ * @param streams open streams of changes
+ * @param maxStreams the number of streams from which it refuses new ones
+ */
+public record MemberUsage(String member, @Nullable Long behind, long heapBytes, long maxHeapBytes, long diskFreeBytes,
+        boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams) {}

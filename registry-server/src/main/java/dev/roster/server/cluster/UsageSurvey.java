@@ -1,0 +1,82 @@
+package dev.roster.server.cluster;
+
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Asks all members at once how near they are to their limits. May be used by any thread. */
+public final class UsageSurvey {
+
+    private static final String SUBJECT = "cluster/usage";
+
+    private final Peers peers;
+    private final Supplier<Usage> own;
+
+    /** @param own measures this member */
+    public UsageSurvey(Peers peers, Supplier<Usage> own) {
+        this.peers = peers;
+        this.own = own;
+    }
+
+    /** Begins to answer the others. */
+    public void open() {
+        peers.answer(SUBJECT, _ -> own.get().encode());
+    }
+
+    /**
+     * Returns what the members say, ordered by id, within two seconds. Those that are known to be away are not waited for; they
+     * are left out, like those that do not know the question.
+     */
+    public Map<String, Usage> ask(ClusterView.ClusterState cluster) {
+        Map<String, CompletableFuture<Optional<Usage>>> asked = new TreeMap<>();
+        for (ClusterView.ClusterMember member : cluster.members()) {
+            if (member.reachable() && !member.id().equals(peers.self())) {
+                asked.put(member.id(), peers.ask(member.id(), SUBJECT, new byte[0])
+                        .thenApply(answer -> Optional.of(Usage.decode(answer))).exceptionally(_ -> Optional.empty()));
+            }
+        }
+        Map<String, Usage> answers = new TreeMap<>(Map.of(peers.self(), own.get()));
+        asked.forEach((member, answer) -> answer.join().ifPresent(usage -> answers.put(member, usage)));
+        return answers;
+    }
+
+    /** How much of something is used, and how much may be. */
+    public record Level(long used, long limit) {}
+
+    /**
+     * What one member uses.
+     *
+     * @param revision the last one that it has applied
+     * @param heap bytes of the heap
+     * @param state bytes of keys, values and leases
+     * @param streams open streams of changes
+     * @param diskFreeBytes room on the disk of its log
+     * @param diskFull whether it refuses new data for lack of that room
+     */
+    public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull) {
+
+        private static final int VERSION = 1;
+
+        private byte[] encode() {
+            ValueWriter writer = new ValueWriter(VERSION).number(revision);
+            List.of(heap, state, streams).forEach(level -> writer.number(level.used()).number(level.limit()));
+            return writer.number(diskFreeBytes).flag(diskFull).toBytes();
+        }
+
+        /** Ignores what follows the known fields, so that later versions may add some. */
+        private static Usage decode(byte[] answer) {
+            ValueReader reader = new ValueReader(answer, VERSION);
+            return new Usage(reader.number("revision"), level(reader, "heap"), level(reader, "state"),
+                    level(reader, "streams"), reader.number("diskFreeBytes"), reader.flag("diskFull"));
+        }
+
+        private static Level level(ValueReader reader, String field) {
+            return new Level(reader.number(field), reader.number(field));
+        }
+    }
+}
