@@ -3409,8 +3409,9 @@ paths:
         second may be missing. Role admin.
       parameters:
         - {name: user, in: query, description: Name of the user, schema: {type: string, maxLength: 200}}
-        - {name: action, in: query, description: 'What the action begins with, such as `config.`', schema: {type: string, maxLength: 200}}
-        - {name: outcome, in: query, description: '`done`, or the code of a problem', schema: {type: string, maxLength: 200}}
+        - {name: action, in: query, description: 'What the action begins with, such as `config.`; several beginnings have commas between them', schema: {type: string, maxLength: 200}}
+        - {name: outcome, in: query, description: '`done`, the code of a problem, or `refused` for any problem', schema: {type: string, maxLength: 200}}
+        - {name: namespace, in: query, description: The namespace of the target, schema: {type: string, maxLength: 200}}
         - {name: target, in: query, description: 'What a name of the target has, upper and lower case being the same', schema: {type: string, maxLength: 200}}
         - {name: from, in: query, description: No earlier, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Earlier than this, schema: {type: string, format: date-time}}
@@ -4360,6 +4361,65 @@ paths:
               schema: {type: string, format: binary}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/cluster/usage:
+    get:
+      operationId: getClusterUsage
+      tags: [cluster]
+      summary: How near the members are to their limits
+      description: >-
+        Asks all members, for two seconds at most, and needs no leader. Members that are away or run 0.1.0 are left out. Role reader.
+      responses:
+        '200':
+          description: What each member uses
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterUsage'}
+              example:
+                members:
+                  - {member: member-1, behind: 0, heapBytes: 314572800, maxHeapBytes: 1073741824, diskFreeBytes: 85899345920, diskFull: false, stateBytes: 20971520, maxStateBytes: 402653184, streams: 468, maxStreams: 10000}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/cluster/backup/inspection:
+    post:
+      operationId: inspectBackup
+      tags: [cluster]
+      summary: What a backup holds, before it is restored
+      description: >-
+        The file, of 1 GiB at most, is checked from end to end. Nothing is changed, and the file is not kept. Role admin.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: It is whole
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupContents'}
+              example:
+                origin: member-1, member-2
+                backupRevision: 42
+                backupTime: '2026-11-20T10:00:00Z'
+                inBackup: {services: 3, instances: 9, items: 5, users: 2}
+                inCluster: {services: 4, instances: 11, items: 5, users: 2}
+                hasCaller: true
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -7710,6 +7770,47 @@ components:
         overdue: {type: integer, format: int32, description: Those that nobody has kept alive in time}
         heldBack: {type: boolean, description: Whether the end of these is held back because they are so many}
         heldFor: {type: string, format: duration, description: For how long already; zero if it is not}
+
+    ClusterUsage:
+      type: object
+      required: [members]
+      properties:
+        members: {type: array, items: {$ref: '#/components/schemas/MemberUsage'}, description: 'Those that have answered, ordered by id'}
+
+    MemberUsage:
+      type: object
+      required: [member, heapBytes, maxHeapBytes, diskFreeBytes, diskFull, stateBytes, maxStateBytes, streams, maxStreams]
+      properties:
+        member: {type: string}
+        behind: {type: integer, format: int64, description: Revisions that the leader has applied and it has not; absent if no leader has told its own}
+        heapBytes: {type: integer, format: int64, description: 'Heap in use, garbage included'}
+        maxHeapBytes: {type: integer, format: int64}
+        diskFreeBytes: {type: integer, format: int64, description: Room on the disk of its log}
+        diskFull: {type: boolean, description: Whether that is so little that it refuses new data}
+        stateBytes: {type: integer, format: int64, description: 'Memory that keys, values and leases take'}
+        maxStateBytes: {type: integer, format: int64, description: The size of the state from which it refuses new data}
+        streams: {type: integer, format: int64, description: Open streams of changes}
+        maxStreams: {type: integer, format: int64}
+
+    BackupContents:
+      type: object
+      required: [origin, backupRevision, backupTime, inBackup, inCluster, hasCaller]
+      properties:
+        origin: {type: string, description: The members of the cluster that it is of}
+        backupRevision: {type: integer, format: int64}
+        backupTime: {type: string, format: date-time}
+        inBackup: {$ref: '#/components/schemas/Inventory'}
+        inCluster: {$ref: '#/components/schemas/Inventory'}
+        hasCaller: {type: boolean, description: Whether it has a user with the name of the caller}
+
+    Inventory:
+      type: object
+      required: [services, instances, items, users]
+      properties:
+        services: {type: integer, format: int64}
+        instances: {type: integer, format: int64}
+        items: {type: integer, format: int64, description: Items of configuration that are not deleted}
+        users: {type: integer, format: int64}
 
     RestoreResult:
       type: object

@@ -2,7 +2,9 @@ package dev.roster.spring.client;
 
 import dev.roster.api.Page;
 import dev.roster.api.Problem;
+import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
 import dev.roster.api.cluster.MemberRequest;
 import dev.roster.api.cluster.RestoreResult;
@@ -206,7 +208,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
-            SignOfLife.class,
+            SignOfLife.class, ClusterUsage.class, BackupContents.class,
             AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,
             WatchSnapshot.class};
 
