@@ -4579,6 +4579,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/session'
+        - $ref: '#/components/parameters/coordinationReason'
       responses:
         '204':
           description: It has ended
@@ -4738,6 +4739,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
         - $ref: '#/components/parameters/claim'
+        - $ref: '#/components/parameters/coordinationReason'
       responses:
         '204':
           description: It has ended
@@ -4874,6 +4876,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
         - $ref: '#/components/parameters/claim'
+        - $ref: '#/components/parameters/coordinationReason'
       responses:
         '204':
           description: It has ended
@@ -5099,6 +5102,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
         - $ref: '#/components/parameters/claim'
+        - $ref: '#/components/parameters/coordinationReason'
       responses:
         '204':
           description: It has ended
@@ -5178,6 +5182,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
+        - $ref: '#/components/parameters/coordinationReason'
       requestBody:
         required: true
         content:
@@ -5591,6 +5596,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
         - $ref: '#/components/parameters/arrival'
+        - $ref: '#/components/parameters/coordinationReason'
       responses:
         '200':
           description: The barrier as it was left
@@ -5632,6 +5638,11 @@ components:
       description: 'A label that it has, name=value; several times for several, 20 at most'
       schema: {type: array, maxItems: 20, items: {type: string}}
       example: [zone=eu-1a]
+    coordinationReason:
+      name: reason
+      in: query
+      description: Why it is done by hand; with a reason it always goes to the audit log
+      schema: {type: string, maxLength: 200}
     coordinationName:
       name: name
       in: path

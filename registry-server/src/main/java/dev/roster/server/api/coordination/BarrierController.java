@@ -20,6 +20,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.NotAudited;
@@ -117,11 +118,14 @@ final class BarrierController {
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<BarrierState> leave(Caller caller, @PathVariable String namespace, @PathVariable String name,
-            @PathVariable String arrival) {
+            @PathVariable String arrival, @RequestParam(required = false) @Nullable String reason) {
+        Reason why = new Reason(reason);
         EndedArrival ended = barriers.leave(caller, key(namespace, name), new ArrivalId(arrival));
-        if (!ended.wasOfCaller()) {
-            audit.record(caller, "barrier.break", Map.of("namespace", namespace, "name", name, "arrival", arrival,
-                    "session", ended.arrival().session().value(), "owner", ended.arrival().owner()), AuditLog.DONE);
+        if (!ended.wasOfCaller() || why.isGiven()) {
+            audit.record(caller, "barrier.break",
+                    why.addedTo(Map.of("namespace", namespace, "name", name, "arrival", arrival,
+                            "session", ended.arrival().session().value(), "owner", ended.arrival().owner())),
+                    AuditLog.DONE);
         }
         return answer(HttpStatus.OK, ended.status());
     }

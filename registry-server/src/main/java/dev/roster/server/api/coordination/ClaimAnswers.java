@@ -82,11 +82,11 @@ final class ClaimAnswers {
         return answer(status.isHeld() ? HttpStatus.OK : HttpStatus.ACCEPTED, status);
     }
 
-    /** Ends a claim; one of another user goes to the audit log. */
-    ResponseEntity<Void> end(Caller caller, ClaimTarget target, String claim) {
+    /** Ends a claim; one of another user, or with a reason, goes to the audit log. */
+    ResponseEntity<Void> end(Caller caller, ClaimTarget target, String claim, Reason why) {
         EndedClaim ended = claims.end(caller, target, new ClaimId(claim));
-        if (!ended.wasOfCaller()) {
-            audit.record(caller, target.kind().label() + ".break", target(target, ended), AuditLog.DONE);
+        if (!ended.wasOfCaller() || why.isGiven()) {
+            audit.record(caller, target.kind().label() + ".break", why.addedTo(target(target, ended)), AuditLog.DONE);
         }
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(ended.revision())).build();
     }

@@ -10,6 +10,7 @@ import dev.roster.server.coordination.Counters.Counted;
 import dev.roster.server.coordination.Counters.CounterKey;
 import dev.roster.server.coordination.ObjectName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -18,6 +19,8 @@ import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -27,6 +30,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Counters that all programs share. */
@@ -35,10 +39,12 @@ import org.springframework.web.bind.annotation.RestController;
 final class CounterController {
     private final Counters counters;
     private final ReadFence fence;
+    private final AuditLog audit;
 
-    CounterController(Counters counters, ReadFence fence) {
+    CounterController(Counters counters, ReadFence fence, AuditLog audit) {
         this.counters = counters;
         this.fence = fence;
+        this.audit = audit;
     }
 
     @GetMapping
@@ -63,15 +69,22 @@ final class CounterController {
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Counter> set(Caller caller, @PathVariable String namespace, @PathVariable String name,
-            @RequestBody CounterRequest request) {
+            @RequestBody CounterRequest request, @RequestParam(required = false) @Nullable String reason) {
+        Reason why = new Reason(reason);
         Long value = request.value();
         if (value == null) {
             throw ProblemException.invalidArgument("value", null, "a number of 64 bits");
         }
         Long expected = request.expected();
-        return changed(expected == null
+        Counted counted = expected == null
                 ? counters.set(caller, key(namespace, name), value)
-                : counters.compareAndSet(caller, key(namespace, name), expected, value));
+                : counters.compareAndSet(caller, key(namespace, name), expected, value);
+        if (why.isGiven()) {
+            audit.record(caller, "counter.set",
+                    why.addedTo(Map.of("namespace", namespace, "name", name, "value", value.toString())),
+                    AuditLog.DONE);
+        }
+        return changed(counted);
     }
 
     @DeleteMapping

@@ -64,8 +64,8 @@ final class ElectionController {
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String name,
-            @PathVariable String claim) {
-        return answers.end(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), claim);
+            @PathVariable String claim, @RequestParam(required = false) @Nullable String reason) {
+        return answers.end(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), claim, new Reason(reason));
     }
 
     @PutMapping(path = "/{name}/claims/{claim}/value", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -63,7 +63,7 @@ final class LockController {
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String name,
-            @PathVariable String claim) {
-        return answers.end(caller, ClaimAnswers.target(ClaimKind.LOCK, namespace, name), claim);
+            @PathVariable String claim, @RequestParam(required = false) @Nullable String reason) {
+        return answers.end(caller, ClaimAnswers.target(ClaimKind.LOCK, namespace, name), claim, new Reason(reason));
     }
 }

@@ -79,8 +79,8 @@ final class SemaphoreController {
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String name,
-            @PathVariable String claim) {
-        return answers.end(caller, target(namespace, name), claim);
+            @PathVariable String claim, @RequestParam(required = false) @Nullable String reason) {
+        return answers.end(caller, target(namespace, name), claim, new Reason(reason));
     }
 
     @PutMapping(path = "/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -35,6 +35,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Sessions by which programs hold something. */
@@ -78,11 +79,13 @@ final class SessionController {
     @DeleteMapping("/{session}")
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
-    ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String session) {
+    ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String session,
+            @RequestParam(required = false) @Nullable String reason) {
+        Reason why = new Reason(reason);
         OpenSession ended = sessions.end(caller, new NamespaceName(namespace), new SessionId(session));
-        if (!ended.owner().equals(caller.name())) {
-            audit.record(caller, "session.end", Map.of("namespace", namespace, "session", session, "owner",
-                    ended.owner()), AuditLog.DONE);
+        if (!ended.owner().equals(caller.name()) || why.isGiven()) {
+            audit.record(caller, "session.end", why.addedTo(Map.of("namespace", namespace, "session", session, "owner",
+                    ended.owner())), AuditLog.DONE);
         }
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(ended.revision())).build();
     }
