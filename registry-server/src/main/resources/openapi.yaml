@@ -107,6 +107,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
+        - {name: service, in: query, description: 'Only the service of this name; may be repeated', schema: {type: array, maxItems: 100, items: {type: string}}}
       responses:
         '200':
           description: The services
@@ -920,6 +921,37 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/InstanceNotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/maintenance/{host}/preview:
+    get:
+      operationId: previewMaintenance
+      tags: [registry]
+      summary: What maintenance of a host would change
+      description: |
+        No instance is changed. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/host'
+        - {name: end, in: query, description: 'Whether the end of the maintenance is meant', schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: What maintenance of a host would change
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BulkResult'}
+              example:
+                revision: 42
+                preview: true
+                changes: []
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}

@@ -1,8 +1,11 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.Concern.Need;
+import dev.roster.server.security.Place.Kind;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,21 +15,35 @@ import org.jspecify.annotations.Nullable;
  * @param need how much they need somebody, null for all
  * @param owner who answers for them, null for all
  * @param byName whether they come by name; otherwise those come first that need somebody most
+ * @param names which ones, at most {@value #MAX_NAMES}; empty for all
  */
-public record HealthQuestion(String contains, @Nullable Need need, @Nullable String owner, boolean byName) {
+public record HealthQuestion(String contains, @Nullable Need need, @Nullable String owner, boolean byName,
+        Set<ServiceName> names) {
 
     /** Longest text to look for. */
     public static final int MAX_CHARACTERS = 200;
+
+    /** Most services that are asked for by name: a page of them. */
+    public static final int MAX_NAMES = 100;
+
+    /** Asks for services of any name. */
+    public HealthQuestion(String contains, @Nullable Need need, @Nullable String owner, boolean byName) {
+        this(contains, need, owner, byName, Set.of());
+    }
 
     /** Refuses what nothing could contain with {@link dev.roster.server.argument.InvalidArgumentException}. */
     public HealthQuestion {
         FreeText.checkText("contains", contains, MAX_CHARACTERS);
         FreeText.checkText("owner", owner, ServiceDefinition.MAX_OWNER_CHARACTERS);
+        if (names.size() > MAX_NAMES) {
+            throw new InvalidArgumentException("service", names.size() + " names", "at most " + MAX_NAMES + " names");
+        }
+        names = Set.copyOf(names);
         contains = contains.strip().toLowerCase(Locale.ROOT);
     }
 
     boolean finds(ServiceHealth service) {
-        return service.words().contains(contains);
+        return (names.isEmpty() || names.contains(service.key().name())) && service.words().contains(contains);
     }
 
     boolean hasNeed(ServiceHealth service) {

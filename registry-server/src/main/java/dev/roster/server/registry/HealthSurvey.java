@@ -81,7 +81,7 @@ public final class HealthSurvey {
         int end = Math.min(wanted.size(), begin + limit);
         return new Listing(survey.revision().value(), wanted.size(), begin, wanted.subList(begin, end),
                 needs(filter(found, question::hasOwner)), owners(filter(found, question::hasNeed)),
-                found.isEmpty()
+                found.isEmpty() && question.names().isEmpty()
                         ? NearNames.of(question.contains(),
                                 filter(survey.byName(), service -> caller.may(Role.READER, service.key().place()))
                                         .stream().map(service -> service.key().name().value()))

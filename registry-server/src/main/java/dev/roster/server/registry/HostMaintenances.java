@@ -8,8 +8,8 @@ import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -90,6 +90,16 @@ public final class HostMaintenances {
         Key key = RegistryKeys.ofHost(namespace, host);
         Outcome.await(store.commit(Txn.of(new DeleteKeys(key).withoutPrevious())));
         return mark(namespace, host, null, Compare.absent(key));
+    }
+
+    /** Tells what would become of the instances of a host if its maintenance began now, or ended. Nothing is changed. */
+    public Changes preview(Caller caller, NamespaceName namespace, String host, boolean end) {
+        caller.require(Role.EDITOR, Place.every(Kind.SERVICES, namespace));
+        HostMaintenance maintenance = new HostMaintenance(host, "", caller.name(), clock.instant());
+        RegistryView view = new RegistryView(store.view());
+        return new Changes(view.revision(),
+                changes.plan(view.instances(namespace, new Equal(Named.HOST, host)::matches, Integer.MAX_VALUE),
+                        new InstanceAction.Maintain(end ? null : maintenance)));
     }
 
     /** Lists the hosts in maintenance. */

@@ -12,6 +12,7 @@ import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -24,6 +25,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The hosts of a namespace that are being worked on. */
@@ -66,6 +68,18 @@ final class MaintenanceController {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(listing.revision()))
                 .body(new Page<>(listing.revision(), listing.hosts().stream().map(RegistryRecords::maintenance)
                         .filter(Objects::nonNull).toList(), null));
+    }
+
+    /** A request of its own, so that the audit log tells of no maintenance that never began. */
+    @GetMapping("/{host}/preview")
+    @RequiresRole(Role.EDITOR)
+    @Heavy
+    ResponseEntity<BulkResult> preview(Caller caller, @PathVariable String namespace, @PathVariable String host,
+            @RequestParam(defaultValue = "false") boolean end, ReadOptions options) {
+        fence.await(options.linearizable(), options.minRevision());
+        Changes changes = maintenances.preview(caller, new NamespaceName(namespace), host, end);
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(changes.revision()))
+                .body(RegistryRecords.changes(changes, true));
     }
 
     private ResponseEntity<BulkResult> done(Caller caller, Changes changes) {

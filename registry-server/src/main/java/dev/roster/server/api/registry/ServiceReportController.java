@@ -24,12 +24,14 @@ import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Which services need somebody, and why. */
@@ -48,9 +50,9 @@ final class ServiceReportController {
     @FromQuery
     record Wanted(@Nullable String contains, @Nullable String need, @Nullable String owner, @Nullable String sort) {
 
-        HealthQuestion question() {
+        HealthQuestion question(List<String> names) {
             return new HealthQuestion(contains == null ? "" : contains, need == null ? null : need(need), owner,
-                    isByName());
+                    isByName(), names.stream().map(ServiceName::new).collect(Collectors.toSet()));
         }
 
         private boolean isByName() {
@@ -76,9 +78,9 @@ final class ServiceReportController {
     @GetMapping("/api/v1/namespaces/{namespace}/service-report")
     @RequiresRole(Role.READER)
     ResponseEntity<ServiceReport> report(Caller caller, @PathVariable String namespace, Wanted wanted, PageQuery query,
-            ReadOptions options) {
+            @RequestParam(name = "service", required = false) @Nullable List<String> names, ReadOptions options) {
         NamespaceName where = new NamespaceName(namespace);
-        HealthQuestion question = wanted.question();
+        HealthQuestion question = wanted.question(names == null ? List.of() : names);
         Position after = position(query.cursor());
         fence.await(options.linearizable(), options.minRevision());
         Listing found = survey.list(caller, where, question, query.limit(), after);

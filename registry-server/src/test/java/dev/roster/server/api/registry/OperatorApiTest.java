@@ -41,6 +41,18 @@ class OperatorApiTest extends ServerTest {
     }
 
     @Test
+    void previewsMaintenanceWithoutBeginningIt() {
+        String base = "/api/v1/namespaces/maintenance-preview-test";
+        send(json(asAdmin(base + "/services/pricing/instances/a"), "PUT",
+                "{\"host\":\"10.0.0.1\",\"port\":1,\"persistent\":true}"));
+
+        assertThat(send(asAdmin(base + "/maintenance/10.0.0.1/preview")).body()).contains("pricing", "out_of_service");
+        assertThat(read(send(asAdmin(base + "/maintenance/10.0.0.1/preview?end=true")), BulkResult.class).changes())
+                .isEmpty();
+        assertThat(send(asAdmin(base + "/maintenance")).body()).doesNotContain("10.0.0.1");
+    }
+
+    @Test
     void overridesAndReleasesAnInstance(CapturedOutput output) {
         String path = register("orders", "i1", "10.1.0.1");
 

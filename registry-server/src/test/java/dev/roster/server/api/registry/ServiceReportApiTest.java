@@ -39,6 +39,8 @@ class ServiceReportApiTest extends ServerTest {
 
         assertThat(report("?need=attention&sort=name&contains=Z-").services()).extracting(ServiceHealth::name)
                 .containsExactly("z-down");
+        assertThat(report("?service=a-well&service=z-down&service=down").services()).extracting(ServiceHealth::name)
+                .containsExactly("z-down", "a-well");
         assertThat(report("?contains=z-dwn").similar()).contains("z-down");
     }
 
