@@ -969,6 +969,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
+        - {name: deleted, in: query, description: 'List deleted items instead, each with the version, time and author of its deletion', schema: {type: boolean, default: false}}
       responses:
         '200':
           description: A page of items

@@ -20,6 +20,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
@@ -364,13 +365,26 @@ public final class ConfigReleases {
      */
     public ItemPage listItems(Caller caller, NamespaceName namespace, String prefix, int limit,
             ItemPage.@Nullable Position from) {
+        checkListing(caller, namespace, prefix);
+        return view(from == null ? null : from.revision()).items(namespace, prefix, from == null ? null : from.after(),
+                item -> caller.may(Role.READER, item.place()), limit);
+    }
+
+    /** Lists deleted items in the same way, each with the version that records its deletion. */
+    public ItemPage listDeleted(Caller caller, NamespaceName namespace, String prefix, int limit,
+            ItemPage.@Nullable Position from) {
+        checkListing(caller, namespace, prefix);
+        return view(from == null ? null : from.revision()).deletedItems(namespace, prefix,
+                from == null ? null : from.after(),
+                item -> caller.may(Role.READER, item.place()), limit);
+    }
+
+    private static void checkListing(Caller caller, NamespaceName namespace, String prefix) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         if (!PREFIX.matcher(prefix).matches()) {
             throw new InvalidArgumentException("prefix", prefix,
                     "at most 128 letters, digits, dots, hyphens and underscores");
         }
-        return view(from == null ? null : from.revision()).items(namespace, prefix, from == null ? null : from.after(),
-                item -> caller.may(Role.READER, item.place()), limit);
     }
 
     private ConfigView view(Caller caller, ItemKey item) {

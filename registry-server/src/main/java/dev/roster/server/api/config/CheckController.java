@@ -10,12 +10,14 @@ import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.check.ApplicationMetadatas;
 import dev.roster.server.config.check.ApplicationMetadatas.MetadataSummary;
 import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.CheckMismatchException;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.check.ItemSchemas.SchemaText;
+import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -50,11 +52,14 @@ final class CheckController {
     private final ApplicationMetadatas metadata;
     private final ItemSchemas schemas;
     private final ConfigChecks checks;
+    private final EffectiveConfigs effective;
 
-    CheckController(ApplicationMetadatas metadata, ItemSchemas schemas, ConfigChecks checks) {
+    CheckController(ApplicationMetadatas metadata, ItemSchemas schemas, ConfigChecks checks,
+            EffectiveConfigs effective) {
         this.metadata = metadata;
         this.schemas = schemas;
         this.checks = checks;
+        this.effective = effective;
     }
 
     @PostMapping(path = "/config-metadata/{application}", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -126,10 +131,12 @@ final class CheckController {
     ConfigCheck check(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestBody PublishRequest request) {
         ItemKey key = ConfigController.key(namespace, item);
-        ConfigChecks.Result result = checks.check(caller, key,
-                ChangeReader.publication("", request.format(), request.content(), request.comment()));
+        Publication document = ChangeReader.publication("", request.format(), request.content(), request.comment());
+        ConfigChecks.Result result = checks.check(caller, key, document);
         return new ConfigCheck(result.publishable(), result.findings().stream().map(CheckController::finding).toList(),
-                result.hints().stream().map(ConfigRecords::hint).toList());
+                result.hints().stream().map(ConfigRecords::hint).toList(),
+                effective.compareDraft(caller, key, document).map(found -> EffectiveRecords.comparison(found, null))
+                        .orElse(null));
     }
 
     private static ProblemException mismatch(CheckMismatchException e) {

@@ -29,6 +29,7 @@ import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.Heavy;
@@ -173,13 +174,16 @@ final class ConfigController {
     @GetMapping
     @RequiresRole(Role.READER)
     ResponseEntity<Page<ConfigSummary>> list(Caller caller, @PathVariable String namespace,
-            @RequestParam(defaultValue = "") String prefix, PageQuery query, ReadOptions options) {
+            @RequestParam(defaultValue = "") String prefix, @RequestParam(defaultValue = "false") boolean deleted,
+            PageQuery query, ReadOptions options) {
         NamespaceName where = new NamespaceName(namespace);
         ItemPage.Position from = position(query.cursor());
         fence.await(options.linearizable(), from == null
                 ? options.minRevision()
                 : Math.max(from.revision(), options.minRevision()));
-        ItemPage page = releases.listItems(caller, where, prefix, query.limit(), from);
+        ItemPage page = deleted
+                ? releases.listDeleted(caller, where, prefix, query.limit(), from)
+                : releases.listItems(caller, where, prefix, query.limit(), from);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(page.revision()))
                 .body(new Page<>(page.revision(), page.items().stream().map(ConfigRecords::summary).toList(),

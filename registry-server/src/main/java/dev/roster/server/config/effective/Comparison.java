@@ -43,7 +43,12 @@ public record Comparison(long revision, List<Difference> differences, int same, 
                 differences.add(new Difference(name, left, right));
             }
         }
-        int kept = Math.min(differences.size(), EffectiveConfigs.MAX_PROPERTIES);
+        return new Comparison(revision, differences, same, complete).cutTo(EffectiveConfigs.MAX_PROPERTIES);
+    }
+
+    /** Returns the same with the first differences only. */
+    Comparison cutTo(int most) {
+        int kept = Math.min(differences.size(), most);
         return new Comparison(revision, differences.subList(0, kept), same, complete && kept == differences.size());
     }
 }

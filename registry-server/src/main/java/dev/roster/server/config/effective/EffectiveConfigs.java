@@ -7,7 +7,9 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.effective.EffectiveConfig.Origin;
@@ -16,6 +18,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.gray.GrayView;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.config.spring.SpringName;
 import dev.roster.server.config.spring.SpringStart;
@@ -23,10 +26,12 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +57,12 @@ public final class EffectiveConfigs {
 
     /** Most values that are gathered for an answer, those that others win over included. */
     static final int MAX_VALUES = 200_000;
+
+    /** Longest document that is compared before it is published: that is asked for while somebody types. */
+    private static final int MAX_DRAFT_CHARACTERS = 256 * 1024;
+
+    /** Most differences that are told of it. */
+    private static final int MAX_DRAFT_DIFFERENCES = 100;
 
     /** Memory for documents that were read, in bytes. */
     private static final int MAX_KEPT_BYTES = 32 * 1024 * 1024;
@@ -128,6 +139,39 @@ public final class EffectiveConfigs {
         DocumentProperties rightRead = properties(right);
         return Comparison.of(view.revision(), all(left, leftRead), all(right, rightRead),
                 leftRead.complete() && rightRead.complete());
+    }
+
+    /**
+     * Returns how the properties of a document that is not published differ from those of the current version, if there is one. Its
+     * values are of version 0. No secret is decrypted, so none can be guessed by this; those in the clear are masked.
+     *
+     * @return empty if either is too long, or neither has properties
+     */
+    public Optional<Comparison> compareDraft(Caller caller, ItemKey item, Publication draft) {
+        caller.require(Role.READER, item.place());
+        ConfigView view = new ConfigView(store.view());
+        Release current = view.findRelease(item).orElseGet(() -> unpublished(item, DocumentFormat.TEXT, ""));
+        Release next = unpublished(item, draft.format(), draft.content());
+        if (Math.max(current.content().length(), next.content().length()) > MAX_DRAFT_CHARACTERS) {
+            return Optional.empty();
+        }
+        DocumentProperties before = properties(current);
+        DocumentProperties after = properties(next);
+        Map<String, Origin> to = all(next, after);
+        to.replaceAll((_, one) -> one.value().contains(SecretText.MARK)
+                ? new Origin(SecretText.MASK, one.item(), one.version(), false, one.line(), one.column())
+                : one);
+        return before.properties().isEmpty() && to.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Comparison.of(view.revision(), all(current, before), to, before.complete() && after.complete())
+                                .cutTo(MAX_DRAFT_DIFFERENCES));
+    }
+
+    /** It has no hash, so what is read of it is not kept. */
+    private static Release unpublished(ItemKey item, DocumentFormat format, String content) {
+        return new Release(item, new ReleaseEntry(0, Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),
+                content);
     }
 
     /** What is left out would not be seen to be missing: it is all or nothing. */

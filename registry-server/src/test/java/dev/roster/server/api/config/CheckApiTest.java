@@ -1,5 +1,6 @@
 package dev.roster.server.api.config;
 
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.Problem;
@@ -29,6 +30,21 @@ class CheckApiTest extends ServerTest {
 
     private HttpRequest.Builder put(String path, String body) {
         return json(asAdmin(BASE + path), "PUT", body);
+    }
+
+    @Test
+    void comparesADocumentWithTheCurrentVersionWithoutTellingSecrets() {
+        String item = "/api/v1/namespaces/check-comparison-test/configs/orders";
+        String body = "{\"format\":\"properties\",\"content\":\"same=1\\npool=%s\\nword={secret}open\"}";
+        Function<String, ConfigCheck> check = pool -> read(
+                send(json(asAdmin(item + "/check"), "POST", body.formatted(pool))), ConfigCheck.class);
+        assertThat(check.apply("5").comparison().differences()).hasSize(3);
+        send(json(asAdmin(item), "PUT", body.formatted("5")));
+
+        assertThat(check.apply("9").comparison().differences())
+                .extracting(one -> one.name() + " " + one.from().value() + " " + one.to().value())
+                .containsExactly("pool 5 9", "word {cipher}*** {cipher}***");
+        assertThat(check.apply("9".repeat(300_000)).comparison()).isNull();
     }
 
     @Test
