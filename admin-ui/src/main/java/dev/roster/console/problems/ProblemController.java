@@ -1,9 +1,9 @@
 package dev.roster.console.problems;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** Pages that no controller threw: refused by the security filters, or under a path that nobody answers. */
@@ -15,6 +15,14 @@ class ProblemController {
     @ResponseStatus(HttpStatus.FORBIDDEN)
     String refused(Model model) {
         model.addAttribute("problem", ProblemPage.of("stale-form", 403));
+        return "console/problems/problem";
+    }
+
+    /** Where the server around the console sends those whose address it cannot read. */
+    @RequestMapping("/console/problem/address")
+    @ResponseStatus(HttpStatus.BAD_REQUEST)
+    String malformed(Model model) {
+        model.addAttribute("problem", ProblemPage.of("address", 400));
         return "console/problems/problem";
     }
 

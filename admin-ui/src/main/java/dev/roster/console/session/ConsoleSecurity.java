@@ -92,7 +92,7 @@ class ConsoleSecurity {
                 .authorizeHttpRequests(
                         requests -> requests.dispatcherTypeMatchers(DispatcherType.FORWARD, DispatcherType.ERROR)
                                 .permitAll().requestMatchers("/", SignInController.PAGE, "/console/assets/**",
-                                        "/console/preferences")
+                                        "/console/preferences", "/console/problem/address")
                                 .permitAll().anyRequest().authenticated())
                 .formLogin(form -> form.loginPage(SignInController.PAGE).successHandler(signedIn)
                         .failureHandler(new ForwardAuthenticationFailureHandler(SignInController.FAILED)))

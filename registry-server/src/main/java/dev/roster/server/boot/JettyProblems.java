@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.web.MalformedAddress;
 import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.ProblemWriter;
 import java.nio.ByteBuffer;
@@ -16,6 +17,9 @@ import org.eclipse.jetty.util.Callback;
  * large, an ambiguous path) with a problem document like any other, and without a word of Jetty.
  */
 final class JettyProblems extends ErrorHandler {
+    /** What Jetty has for the path of a request whose first line it could not read. */
+    private static final String UNREAD = "/badMessage";
+
     private final ProblemWriter problems;
 
     JettyProblems(ProblemWriter problems) {
@@ -33,6 +37,17 @@ final class JettyProblems extends ErrorHandler {
         }
         String given = request.getHttpURI() == null ? null : request.getHttpURI().getPath();
         String path = given == null ? "/" : given;
+        if (status == HttpStatus.BAD_REQUEST_400
+                && MalformedAddress.isOfPage(path, request.getHeaders().get(HttpHeader.ACCEPT))) {
+            response.setStatus(HttpStatus.FOUND_302);
+            response.getHeaders().put(HttpHeader.LOCATION, MalformedAddress.PAGE);
+            callback.succeeded();
+            return true;
+        }
+        if (path.equals(UNREAD)) {
+            // Nobody knows who asks, or for what. Browsers follow this; programs read the document.
+            response.getHeaders().put("Refresh", "0; url=" + MalformedAddress.PAGE);
+        }
         ProblemReport report = status == HttpStatus.BAD_REQUEST_400 && path.contains("//")
                 ? ProblemReport.ofRefusedPath(path)
                 : ProblemReport.ofStatus(status);

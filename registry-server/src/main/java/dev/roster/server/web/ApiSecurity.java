@@ -5,6 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
@@ -85,8 +86,13 @@ public final class ApiSecurity {
 
     /** Answers requests whose path or headers Spring Security finds suspicious, before any chain. */
     public RequestRejectedHandler rejections() {
-        return (request, response, e) -> problems.write(request, response,
-                ProblemReport.ofRefusedPath(request.getRequestURI()));
+        return (request, response, e) -> {
+            if (MalformedAddress.isOfPage(request.getRequestURI(), request.getHeader(HttpHeaders.ACCEPT))) {
+                response.sendRedirect(MalformedAddress.PAGE);
+            } else {
+                problems.write(request, response, ProblemReport.ofRefusedPath(request.getRequestURI()));
+            }
+        };
     }
 
     /** Names under which a browser on this machine reaches the server; others are foreign pages in disguise. */
