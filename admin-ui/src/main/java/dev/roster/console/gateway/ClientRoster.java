@@ -13,6 +13,8 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.security.AccessReport;
@@ -32,6 +34,7 @@ import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.ConfigOperations;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
@@ -136,6 +139,18 @@ record ClientRoster(RosterClient client) implements Roster {
     @Override
     public ConfigImportReport importConfigs(String namespace, byte[] archive, Map<String, String> parameters) {
         return Calls.answer(() -> configs(namespace).importArchive(archive, parameters));
+    }
+
+    @Override
+    public Overview overview(String namespace, @Nullable String owner, int limit) {
+        ApiCall call = ApiCall.get("/namespaces/{ns}/overview", namespace).query("owner", owner).query("limit", limit);
+        return Calls.answer(() -> client.api().ask(call, Overview.class));
+    }
+
+    @Override
+    public RecentChanges recentChanges(String namespace, int limit) {
+        ApiCall call = ApiCall.get("/namespaces/{ns}/recent-changes", namespace).query("limit", limit);
+        return Calls.answer(() -> client.api().ask(call, RecentChanges.class));
     }
 
     @Override

@@ -13,6 +13,8 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.security.AccessReport;
@@ -107,6 +109,17 @@ public interface Roster {
      * @param parameters what is said of it, by the names that the API has
      */
     ConfigImportReport importConfigs(String namespace, byte[] archive, Map<String, String> parameters);
+
+    /**
+     * What needs attention in a namespace, and what is under way.
+     *
+     * @param owner whose, null for everybody's
+     * @param limit of each list; 0 for the numbers alone
+     */
+    Overview overview(String namespace, @Nullable String owner, int limit);
+
+    /** What has changed last in a namespace. */
+    RecentChanges recentChanges(String namespace, int limit);
 
     /** The cluster as the answering member sees it. */
     ClusterStatus cluster();

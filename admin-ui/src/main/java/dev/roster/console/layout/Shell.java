@@ -1,5 +1,6 @@
 package dev.roster.console.layout;
 
+import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.session.ConsoleUser;
@@ -8,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,9 +29,11 @@ public final class Shell {
     private final @Nullable String here;
     private final String apiUrl;
     private final Supplier<List<String>> namespaces;
+    private final Supplier<Optional<OverviewCounts>> counts;
 
     Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, Area area, String path,
-            Theme theme, Locale language, @Nullable String here, String apiUrl, Supplier<List<String>> namespaces) {
+            Theme theme, Locale language, @Nullable String here, String apiUrl, Supplier<List<String>> namespaces,
+            Supplier<Optional<OverviewCounts>> counts) {
         this.user = user;
         this.rights = rights;
         this.namespace = namespace;
@@ -39,6 +44,7 @@ public final class Shell {
         this.here = here;
         this.apiUrl = apiUrl;
         this.namespaces = namespaces;
+        this.counts = counts;
     }
 
     /** An entry of the navigation, to which pages belong; its message is {@code nav.<key>}, its icon has the key's name. */
@@ -136,6 +142,13 @@ public final class Shell {
                 : Stream.of(Area.values()).filter(entry -> entry.inNamespace == ofNamespace && offers(entry))
                         .map(entry -> new Entry(entry.key(), entry.letter, entry.path(namespace), entry == area))
                         .toList();
+    }
+
+    /** How much needs attention or is under way, by the key of an entry. Asks the server. */
+    public Map<String, Integer> numbers() {
+        return counts.get().map(known -> Map.of(Area.SERVICES.key(), known.servicesInNeed(), Area.CONFIGS.key(),
+                known.failedItems(), Area.CHANGES.key(), known.underWay() + known.failedChangeSets(),
+                Area.COORDINATION.key(), known.longHeldLocks())).orElse(Map.of());
     }
 
     private boolean offers(Area entry) {

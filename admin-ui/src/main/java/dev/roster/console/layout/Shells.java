@@ -1,5 +1,6 @@
 package dev.roster.console.layout;
 
+import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
@@ -11,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -50,7 +52,8 @@ public class Shells {
         ConsoleUser user = user();
         Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.of(user, request, gateway);
         String namespace = namespace(request, user, rights);
-        return shell(request, user, rights, namespace, () -> namespaces(user, rights.get(), namespace));
+        return shell(request, user, rights, namespace, () -> namespaces(user, rights.get(), namespace),
+                () -> user != null && rights.get().enter(namespace) ? counts(user, namespace) : Optional.empty());
     }
 
     /** The frame of a page that says what went wrong: it asks the server for nothing, since that may be what went wrong. */
@@ -58,7 +61,8 @@ public class Shells {
         ConsoleUser user = user();
         Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.before(user, request);
         String namespace = namespace(request, user, rights);
-        return shell(request, user, rights, namespace, () -> namespaces(null, rights.get(), namespace));
+        return shell(request, user, rights, namespace, () -> namespaces(null, rights.get(), namespace),
+                Optional::empty);
     }
 
     private static Rights none() {
@@ -66,14 +70,13 @@ public class Shells {
     }
 
     private Shell shell(HttpServletRequest request, @Nullable ConsoleUser user, Supplier<Rights> rights,
-            String namespace, Supplier<List<String>> namespaces) {
+            String namespace, Supplier<List<String>> namespaces, Supplier<Optional<OverviewCounts>> counts) {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String query = request.getQueryString();
         String here = "GET".equals(request.getMethod()) ? query == null ? path : path + "?" + query : null;
         return new Shell(user, rights, namespace, Shell.Area.of(path), path, Theme.of(request),
                 LocaleContextHolder.getLocale(),
-                here,
-                apiUrl(request), namespaces);
+                here, apiUrl(request), namespaces, counts);
     }
 
     private static @Nullable ConsoleUser user() {
@@ -125,6 +128,15 @@ public class Shells {
             }
         }
         return List.copyOf(names);
+    }
+
+    private Optional<OverviewCounts> counts(ConsoleUser user, String namespace) {
+        try {
+            return Optional.of(gateway.as(user.token()).overview(namespace, null, 0).counts());
+        } catch (GatewayException e) {
+            // A page is of use without them.
+            return Optional.empty();
+        }
     }
 
     /** The namespaces that a user may see without anything being in them. */

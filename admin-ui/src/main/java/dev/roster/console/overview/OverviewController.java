@@ -9,9 +9,13 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 
 @Controller
 class OverviewController {
+    /** Of each kind; the lists of services and items have the rest. */
+    private static final int LISTED = 20;
+    private static final int CHANGES = 10;
 
     @GetMapping("/")
     String root() {
@@ -25,14 +29,18 @@ class OverviewController {
     }
 
     @GetMapping("/console/ns/{ns}")
-    String overview(@PathVariable String ns, Rights rights, Roster roster, Model model) {
+    String overview(@PathVariable String ns, @RequestParam(defaultValue = "") String owner, Rights rights,
+            Roster roster, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
         if (!rights.enter(ns)) {
             rights.require(Role.READER, ns);
         }
-        model.addAttribute("overview", Overview.of(roster, ns, rights));
+        String whose = owner.isEmpty() ? null : owner;
+        model.addAttribute("page", new OverviewPage(roster.overview(ns, whose, LISTED), whose,
+                roster.recentChanges(ns, CHANGES).changes(),
+                rights.mayEverywhere(Role.READER) ? roster.cluster() : null));
         return "console/overview/overview";
     }
 }

@@ -20,9 +20,13 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.OverviewCounts;
+import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceSummary;
+import dev.roster.api.registry.ValueCounts;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -43,6 +47,7 @@ import dev.roster.api.security.UserRequest;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.session.Rights;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -334,6 +339,21 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
         interfere();
         return callForSome(Role.EDITOR, namespace, Kind.ITEMS,
                 () -> server.importer.bring(namespace, archive, parameters));
+    }
+
+    /** Of a namespace with nothing in it: pages about services and items are tested on a real server. */
+    @Override
+    public Overview overview(String namespace, @Nullable String owner, int limit) {
+        return answer(Role.READER, "in " + namespace, rights -> rights.enter(namespace),
+                () -> new Overview(namespace, server.revision, new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        List.of(), List.of(), List.of(), 0, List.of(), List.of(), List.of(),
+                        new ValueCounts(0, List.of())));
+    }
+
+    @Override
+    public RecentChanges recentChanges(String namespace, int limit) {
+        return answer(Role.READER, "in " + namespace, rights -> rights.enter(namespace),
+                () -> new RecentChanges(server.revision, Instant.EPOCH, List.of()));
     }
 
     @Override

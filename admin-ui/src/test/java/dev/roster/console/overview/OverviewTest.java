@@ -6,7 +6,6 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.console.fake.FakeRoster;
 import dev.roster.console.fake.PageTest;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OverviewTest extends PageTest {
@@ -16,39 +15,8 @@ class OverviewTest extends PageTest {
         browser.signIn("reader").open("/console");
 
         assertThat(browser.location()).isEqualTo("/console/ns/default");
-        assertThat(browser.page().select(".stat-value").eachText()).containsExactly("0", "0", "0");
-        assertThat(browser.page().text()).contains("Nothing has been published in this namespace.");
+        assertThat(browser.page().select("h1").text()).isEqualTo("Nothing is in default yet");
         assertThat(browser.page().select("a[href$=/editor]")).isEmpty();
-    }
-
-    @Test
-    void countsWhatThereIs() {
-        server.register("default", "orders", "a", "10.0.0.1", 8080, null, Map.of());
-        server.register("default", "orders", "b", "10.0.0.2", 8080, null, Map.of());
-        server.register("default", "users", "a", "10.0.0.3", 8080, null, Map.of());
-        server.register("other", "users", "a", "10.0.0.3", 8080, null, Map.of());
-        publish("application", "a: 1\n", 0);
-
-        browser.signIn("reader");
-
-        assertThat(browser.page().select(".stat-value").eachText()).containsExactly("2", "3", "1");
-        assertThat(browser.page().select(".feed a").eachText()).containsExactly("application");
-        assertThat(browser.page().select(".feed time").attr("title")).isEqualTo("3 minutes ago");
-        assertThat(browser.page().select(".feed time").text()).isEqualTo("2026-11-21 09:27:00 UTC");
-    }
-
-    @Test
-    void countsTenThousandServices() {
-        for (int i = 0; i < 10_000; i++) {
-            server.register("default", "service-" + i, "a", "10.0.0.1", 8080, null, Map.of());
-        }
-        browser.signIn("reader");
-        assertThat(browser.page().select(".stat-value").first().text()).isEqualTo("10,000");
-
-        server.register("default", "z", "a", "10.0.0.1", 8080, null, Map.of());
-        browser.open("/console");
-
-        assertThat(browser.page().select(".stat-value").first().text()).isEqualTo("10,000+");
     }
 
     @Test
@@ -61,10 +29,8 @@ class OverviewTest extends PageTest {
 
         browser.signIn("reader");
 
-        assertThat(browser.rows("table")).containsExactly(List.of("member-1", "10.0.0.1:7401", "Leader"),
-                List.of("member-2", "10.0.0.2:7401", "Follower Answers here"),
-                List.of("member-3", "10.0.0.3:7401", "Not reachable"));
-        assertThat(browser.page().text()).contains("Revision 4711 · Term 7 · Data version 1");
+        assertThat(browser.page().select("[aria-labelledby=members] li").eachText()).containsExactly("member-1 Leader",
+                "member-2 Answers here Follower", "member-3 Not reachable");
         assertThat(browser.page().select("[role=alert]").text())
                 .isEqualTo("1 member is not reachable from the member that answers here.");
     }

@@ -45,6 +45,13 @@ abstract class ConsoleTest extends ServerTest {
         return name;
     }
 
+    /** Makes a user who has nothing but these grants, given as JSON, in the namespace of this test. */
+    protected final String userWith(String grants) {
+        String name = user(namespace + "-granted", "none");
+        call("PUT", "/grants/user:" + name, "{\"grants\":[" + grants + "]}");
+        return name;
+    }
+
     /** The address of something in the namespace of this test, by the API. */
     protected final HttpRequest.Builder here(String path) {
         return asAdmin("/api/v1/namespaces/" + namespace + path);
