@@ -49,6 +49,12 @@ public final class Browser {
         return this;
     }
 
+    /** Loses a cookie, as when it has expired. */
+    public void forget(String cookie) {
+        cookies.getCookieStore().getCookies().stream().filter(each -> each.getName().equals(cookie))
+                .forEach(each -> each.setMaxAge(0));
+    }
+
     /** Signs in by the page that is for it, with the password that users of tests have. */
     public Browser signIn(String user) {
         return signIn(user, "correct horse battery");
@@ -98,7 +104,7 @@ public final class Browser {
         Element form = button.closest("form");
         Map<String, String> values = values(form);
         fields.forEach((name, value) -> {
-            if (!values.containsKey(name)) {
+            if (form.getElementsByAttributeValue("name", name).isEmpty()) {
                 throw new AssertionError("no field " + name + " in " + values.keySet());
             }
             boolean area = !form.select("textarea[name=" + name + "]").isEmpty();
@@ -242,7 +248,7 @@ public final class Browser {
                     values.put(name, (chosen == null ? field.selectFirst("option") : chosen).attr("value"));
                 }
                 default -> {
-                    if (!field.attr("type").equals("radio") || field.hasAttr("checked")) {
+                    if (!field.is("[type=radio], [type=checkbox]") || field.hasAttr("checked")) {
                         values.put(name, field.attr("value"));
                     }
                 }

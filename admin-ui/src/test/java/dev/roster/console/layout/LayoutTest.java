@@ -32,11 +32,11 @@ class LayoutTest extends PageTest {
         assertThat(browser.location()).isEqualTo("/console/sign-in?to=/console/tokens");
         assertThat(browser.page().title()).isEqualTo("登录 · Roster");
 
-        browser.signIn("reader").open("/console/ns/default/services");
-        assertThat(browser.page().select("h1").text()).isEqualTo("服务");
+        browser.signIn("reader").open("/console/tokens");
+        assertThat(browser.page().select("h1").text()).isEqualTo("令牌");
         browser.press(browser.button("English"), Map.of());
-        assertThat(browser.location()).isEqualTo("/console/ns/default/services");
-        assertThat(browser.page().select("h1").text()).isEqualTo("Services");
+        assertThat(browser.location()).isEqualTo("/console/tokens");
+        assertThat(browser.page().select("h1").text()).isEqualTo("Tokens");
     }
 
     @Test
@@ -77,8 +77,21 @@ class LayoutTest extends PageTest {
     }
 
     @Test
+    void showsTimesInTheZoneThatWasChosen() {
+        browser.signIn("reader").open("/console/account");
+        assertThat(browser.page().text()).contains("It is 2026-11-21 09:30:00 UTC now.");
+
+        browser.press(browser.button("Use this zone"), Map.of("zone", "Asia/Shanghai"));
+        browser.press(browser.button("中文"), Map.of());
+        assertThat(browser.page().text()).contains("2026-11-21 17:30:00 UTC+08:00");
+
+        browser.press(browser.button("使用此时区"), Map.of("zone", "Nowhere/At all"));
+        assertThat(browser.page().text()).contains("2026-11-21 09:30:00 UTC。");
+    }
+
+    @Test
     void remembersTheNamespace() {
-        browser.signIn("reader").open("/console/ns/staging/services");
+        browser.signIn("reader").open("/console/ns/staging");
         browser.open("/console/tokens");
         assertThat(browser.page().select(".switcher-value").text()).isEqualTo("staging");
 
@@ -89,30 +102,16 @@ class LayoutTest extends PageTest {
     @Test
     void switchesBetweenNamespacesAndStaysInTheArea() {
         server.register("staging", "orders", "a", "h", 1, null, Map.of());
-        browser.signIn("reader").open("/console/ns/default/configs");
+        browser.signIn("admin").open("/console/ns/default/access");
 
         assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "staging");
         browser.click("staging");
-        assertThat(browser.location()).isEqualTo("/console/ns/staging/configs");
+        assertThat(browser.location()).isEqualTo("/console/ns/staging/access");
 
         browser.press(browser.button("Go"), Map.of("name", "not-there-yet"));
-        assertThat(browser.location()).isEqualTo("/console/ns/not-there-yet/configs");
+        assertThat(browser.location()).isEqualTo("/console/ns/not-there-yet/access");
         assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "not-there-yet",
                 "staging");
-    }
-
-    @Test
-    void staysInEachAreaThatANamespaceHas() {
-        browser.signIn("reader").open("/console/ns/default");
-        List<String> areas = browser.page().select(".nav a[href^=/console/ns/default]").eachAttr("href");
-        assertThat(areas).hasSizeGreaterThan(2);
-
-        for (String area : areas) {
-            browser.open(area);
-            browser.press(browser.button("Go"), Map.of("name", "staging"));
-
-            assertThat(browser.location()).isEqualTo(area.replace("/default", "/staging"));
-        }
     }
 
     @Test
@@ -123,15 +122,6 @@ class LayoutTest extends PageTest {
         assertThat(browser.location()).isEqualTo("/console/namespaces");
         assertThat(browser.notice()).startsWith("“<b>Not</b>” cannot be the name of a namespace");
         assertThat(browser.page().select("main b")).isEmpty();
-    }
-
-    @Test
-    void marksWhereOneIs() {
-        browser.signIn("mira").open("/console/ns/default/editor");
-
-        assertThat(browser.page().select("nav [aria-current=page]").eachText()).containsExactly("Configuration");
-        assertThat(browser.page().select("a.skip-link").attr("href")).isEqualTo("#main");
-        assertThat(browser.page().select("main#main")).hasSize(1);
     }
 
     @Test
@@ -149,14 +139,9 @@ class LayoutTest extends PageTest {
         assertThat(browser.page().select(".nav a").eachText()).containsExactly("Overview", "Services", "Namespaces",
                 "Tokens");
         assertThat(browser.page().select(".me-role").text()).isEqualTo("In namespaces");
-        for (String entry : browser.page().select(".nav a").eachAttr("href")) {
-            browser.open(entry);
-            assertThat(browser.status()).as(entry).isEqualTo(200);
-        }
 
-        browser.open("/console/ns/tools/configs");
+        browser.open("/console/ns/tools");
         assertThat(browser.page().select(".nav a").eachText()).contains("Configuration").doesNotContain("Services");
-        assertThat(browser.page().select(".page-actions a").eachText()).contains("New configuration");
         assertThat(browser.open("/console/account").select("table").text()).contains("tools Editor on items probe-*");
     }
 
@@ -168,9 +153,6 @@ class LayoutTest extends PageTest {
         assertThat(browser.status()).isEqualTo(403);
         assertThat(browser.page().select("main").text()).contains("You need: Reader in the whole namespace",
                 "An admin of the namespace stock can grant it.");
-
-        browser.open("/console/ns/shop/editor?item=orders");
-        assertThat(browser.page().select(".problem-detail").text()).isEqualTo("You need: Editor on the item orders");
         assertThat(browser.open("/console").select(".switcher-value").text()).isEqualTo("shop");
     }
 

@@ -66,7 +66,9 @@ class MessagesTest {
         collect(Path.of("src/main/java"), ".java", IN_CODE, asked);
 
         assertThat(asked).hasSizeGreaterThan(150);
-        assertThat(known).containsAll(asked);
+        // Keys that end with a dot are completed by the code.
+        assertThat(asked).filteredOn(key -> !known.contains(key))
+                .allMatch(key -> key.endsWith(".") && known.stream().anyMatch(whole -> whole.startsWith(key)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
+import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,23 @@ class MomentsTest {
             "PT8784H,366 d"})
     void showsDurations(Duration duration, String expected) {
         assertThat(moments.duration(duration)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT20.5S,20 s", "PT36M10S,36 min", "PT4H10M5S,4 h 10 min", "PT51H5M,2 d 3 h", "PT-2M,2 min"})
+    void saysForHowLongAsExactlyAsPeopleCare(Duration ago, String expected) {
+        assertThat(moments.since(NOW.minus(ago))).isEqualTo(expected);
+    }
+
+    @Test
+    void showsAndReadsTimesInTheZoneOfTheRequest() {
+        LocaleContextHolder.setTimeZone(TimeZone.getTimeZone("Asia/Shanghai"));
+
+        assertThat(moments.clock(Instant.parse("2026-11-20T16:00:00Z"))).isEqualTo("00:00");
+        assertThat(moments.clock(Instant.parse("2026-11-20T15:59:00Z"))).isEqualTo("2026-11-20 23:59");
+        assertThat(moments.parse("2026-11-21T17:30")).contains(NOW);
+        assertThat(moments.parse("tomorrow")).isEmpty();
+        assertThat(moments.parse("+999999999-01-01T00:00")).isEmpty();
     }
 
     private static Moments moments() {

@@ -3,7 +3,6 @@ package dev.roster.console.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.console.fake.PageTest;
-import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,44 +56,5 @@ class HeadersTest extends PageTest {
         browser.get(path);
 
         assertThat(browser.status()).isBetween(400, 404);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/console/sign-in", "/console/ns/default", "/console/ns/default/services",
-            "/console/ns/default/configs", "/console/ns/default/editor", "/console/tokens", "/console/users",
-            "/console/account", "/console/namespaces"})
-    void holdsNothingInline(String path) {
-        if (!path.endsWith("sign-in")) {
-            browser.signIn("admin");
-        }
-        browser.open(path);
-
-        assertThat(browser.status()).isEqualTo(200);
-        assertThat(browser.page().select("[style], style, script:not([src])")).isEmpty();
-        assertThat(browser.page().getAllElements().stream().flatMap(element -> element.attributes().asList().stream())
-                .map(attribute -> attribute.getKey())).noneMatch(name -> name.startsWith("on"));
-        assertThat(browser.page().select("[src], link[href]").eachAttr("abs:src")).allMatch(url -> url.isEmpty()
-                || url.startsWith(browser.page().location().replaceAll("/console.*", "/console/assets/")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/console/sign-in", "/console/ns/default", "/console/ns/default/services",
-            "/console/ns/default/configs", "/console/ns/default/editor", "/console/tokens", "/console/users",
-            "/console/account", "/console/namespaces", "/console/nowhere"})
-    void namesEveryFieldAndHasOneHeadingAndOneMainPart(String path) {
-        if (!path.endsWith("sign-in")) {
-            browser.signIn("admin");
-        }
-        browser.open(path);
-
-        assertThat(browser.page().select("h1")).hasSize(1);
-        assertThat(browser.page().select("main")).hasSize(1);
-        assertThat(browser.page().selectFirst("html").attr("lang")).isEqualTo("en");
-        for (Element field : browser.page().select("input:not([type=hidden]):not([aria-hidden]), select, textarea")) {
-            boolean named = field.hasAttr("aria-label")
-                    || !browser.page().select("label[for=" + field.id() + "]").isEmpty();
-            assertThat(named).as("label of " + field).isTrue();
-        }
-        assertThat(browser.page().select("[id]").eachAttr("id")).doesNotHaveDuplicates();
     }
 }

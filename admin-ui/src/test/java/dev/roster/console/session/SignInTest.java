@@ -26,12 +26,12 @@ class SignInTest extends PageTest {
 
     @Test
     void leadsToThePageThatWasWanted() {
-        browser.open("/console/ns/default/services?prefix=or");
+        browser.open("/console/ns/default?prefix=or");
         assertThat(browser.location()).startsWith("/console/sign-in?to=");
 
         browser.submit(FORM, Map.of("username", "admin", "password", "correct horse battery"));
 
-        assertThat(browser.location()).isEqualTo("/console/ns/default/services?prefix=or");
+        assertThat(browser.location()).isEqualTo("/console/ns/default?prefix=or");
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class SignInTest extends PageTest {
 
     @Test
     void startsNoSessionForStrangers() {
-        browser.open("/console/ns/default/services");
+        browser.open("/console/ns/default");
         browser.submit(FORM, Map.of("username", "admin", "password", "guess"));
 
         assertThat(browser.cookies()).doesNotContainKey("ROSTER_CONSOLE");
@@ -167,9 +167,9 @@ class SignInTest extends PageTest {
         browser.signIn("admin");
         server.endTokens();
 
-        browser.open("/console/ns/default/services");
+        browser.open("/console/ns/default");
 
-        assertThat(browser.location()).isEqualTo("/console/sign-in?ended=&to=%2Fconsole%2Fns%2Fdefault%2Fservices");
+        assertThat(browser.location()).isEqualTo("/console/sign-in?ended=&to=%2Fconsole%2Fns%2Fdefault");
         assertThat(browser.page().select("[role=status]").text()).startsWith("Your session has ended.");
     }
 
@@ -219,7 +219,7 @@ class SignInTest extends PageTest {
         browser.with("Sec-Fetch-Site", "cross-site").with("Sec-Fetch-Mode", "navigate").with("Sec-Fetch-Dest",
                 "document");
 
-        browser.get("/console/ns/default/services?prefix=a");
+        browser.get("/console/ns/default?prefix=a");
 
         assertThat(browser.status()).isEqualTo(200);
         assertThat(browser.header("Refresh")).isEqualTo("0");

@@ -21,6 +21,9 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,10 +47,6 @@ class ConsolePagesTest extends ServerTest {
             List.of("admin", "team", "nobody"), "id", List.of("0123456789abcdef"), "holder",
             List.of("user:admin", "group:team", "nobody"), "application", List.of("orders", "nobody"));
 
-    /** Of forms that are read as a whole. */
-    private static final Set<String> FORM_FIELDS = Set.of("name", "base", "format", "comment", "content", "secrets",
-            "emergency");
-
     private static final List<String> ODD_VALUES = List.of("", "x", "-1", "99999999999999999999", "%00", "%EF%BB%BF",
             "a%2Fb", "%7Bx%7D", "yaml", "YAML", "x".repeat(3000));
 
@@ -59,6 +58,7 @@ class ConsolePagesTest extends ServerTest {
     @Test
     void showsWhateverIsThere() {
         makeStates();
+        assertThat(flaws(open(get("/console/sign-in")).body())).isEmpty();
         signIn("/console//x");
 
         List<String> failed = new ArrayList<>();
@@ -67,6 +67,8 @@ class ConsolePagesTest extends ServerTest {
                 HttpResponse<String> shown = open(get(page + query));
                 if (shown.statusCode() >= 500 || shown.body().contains("??")) {
                     failed.add(shown.statusCode() + " " + page + query);
+                } else if (shown.body().contains("<html")) {
+                    flaws(shown.body()).forEach(flaw -> failed.add(flaw + " on " + page));
                 }
             }
         }
@@ -79,18 +81,40 @@ class ConsolePagesTest extends ServerTest {
                 .contains("in all namespaces", "in the whole namespace").doesNotContain("admin everywhere");
     }
 
+    /** What the content security policy would block, and what leaves a screen reader at a loss. */
+    private static List<String> flaws(String html) {
+        Document page = Jsoup.parse(html);
+        List<String> flaws = new ArrayList<>();
+        page.select("[style], style, script:not([src]), [^on], [src]:not([src^=/console/assets/]), "
+                + "link:not([href^=/console/assets/])")
+                .forEach(each -> flaws.add("inline or foreign " + each.tagName()));
+        Stream.of("h1", "main", "html[lang=en]").filter(one -> page.select(one).size() != 1)
+                .forEach(one -> flaws.add("not one " + one));
+        List<String> labelled = page.select("label").eachAttr("for");
+        page.select("input:not([type=hidden], [aria-hidden]), select, textarea").not("[aria-label], [aria-labelledby]")
+                .stream().filter(field -> field.closest("label") == null && !labelled.contains(field.id()))
+                .forEach(field -> flaws.add("no label of " + field.attr("name")));
+        Set<String> ids = new TreeSet<>();
+        page.select("[id]").eachAttr("id").stream().filter(id -> !ids.add(id)).forEach(id -> flaws.add("twice #" + id));
+        return flaws;
+    }
+
     /** Forms that no page has: without fields, and with odd ones. They are about nobody and nothing that others need. */
     @Test
     void answersWhateverFormsSay() {
         signIn("/console");
         String token = token("/console/account");
-        Set<String> fields = new TreeSet<>(FORM_FIELDS);
+        Set<String> fields = new TreeSet<>();
         List<String> forms = new ArrayList<>();
         requestMappingHandlerMapping.getHandlerMethods().forEach((info, method) -> {
             if (isOfConsole(method) && info.getMethodsCondition().getMethods().contains(RequestMethod.POST)) {
                 info.getPatternValues().forEach(pattern -> forms.add(VARIABLE.matcher(pattern).replaceAll("odd-form")));
                 for (Parameter parameter : method.getMethod().getParameters()) {
                     fields.add(parameter.getName());
+                    if (parameter.getType().isRecord()) {
+                        Stream.of(parameter.getType().getRecordComponents())
+                                .forEach(part -> fields.add(part.getName()));
+                    }
                 }
             }
         });
@@ -99,7 +123,8 @@ class ConsolePagesTest extends ServerTest {
         for (String form : forms) {
             for (String value : ODD_VALUES) {
                 String body = fields.stream().map(field -> field + "=" + value).collect(Collectors.joining("&"));
-                for (String sent : List.of("_csrf=" + token, "_csrf=" + token + "&" + body)) {
+                String filled = "_csrf=" + token + "&" + body;
+                for (String sent : value.isEmpty() ? List.of("_csrf=" + token, filled) : List.of(filled)) {
                     HttpResponse<String> answer = open(get(form)
                             .header("Content-Type", "application/x-www-form-urlencoded")
                             .POST(BodyPublishers.ofString(sent)));
