@@ -8,6 +8,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -24,13 +25,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells which services of a namespace need somebody, and why. Reads this member's replica. May be used by any thread.
  *
- * <p>Each service is judged when it has changed, and not again until it does. So a question after a change reads the keys of the
- * namespace, but the values of few; one member looks for one caller at a time.
+ * <p>Each service is judged when it has changed, and not again until it does. So a question after a change reads the keys of its
+ * neighbours, and the values of few; one member looks for one caller at a time.
  */
 public final class HealthSurvey {
 
     /** Most namespaces of which the judgement is kept; it takes less memory than the services themselves. */
     private static final int MAX_NAMESPACES = 1000;
+
+    /** Of how many services the keys are read again when one of them has changed. */
+    private static final int NEIGHBOURS = 100;
 
     private final Store store;
     private final Map<NamespaceName, Survey> surveys = new LinkedHashMap<>(16, 0.75f, true) {
@@ -45,11 +49,6 @@ public final class HealthSurvey {
     /** Makes it. */
     public HealthSurvey(Store store) {
         this.store = store;
-    }
-
-    /** Returns the services that need attention, the worst first: to a limit, and how many there are. */
-    public Listing worst(Caller caller, NamespaceName namespace, int limit) {
-        return list(caller, namespace, new HealthQuestion("", Need.ATTENTION, null, false), limit, null);
     }
 
     /** Returns all services, the worst first and otherwise by name. Checks no access. */
@@ -132,7 +131,10 @@ public final class HealthSurvey {
         }
         Survey present = known != null && view.isUnchanged(RegistryKeys.all(namespace), known.revision())
                 ? new Survey(view.revision(), known.services(), known.byName(), known.byNeed())
-                : Survey.of(view.revision(), judge(namespace, view, known == null ? Map.of() : known.services()));
+                : Survey.of(view.revision(),
+                        known == null
+                                ? judge(RegistryKeys.all(namespace), view, Map.of())
+                                : judgeAgain(RegistryKeys.all(namespace), view, known));
         if (present.services().isEmpty()) {
             // Whoever asks for many names that do not exist fills nothing.
             surveys.remove(namespace);
@@ -142,9 +144,26 @@ public final class HealthSurvey {
         return present;
     }
 
-    private static Map<ServiceName, Judged> judge(NamespaceName namespace, ReadView view,
+    /** Cuts the namespace into ranges without gaps, so that new services fall into one, and reads only those that have changed. */
+    private static Map<ServiceName, Judged> judgeAgain(KeyRange all, ReadView view, Survey known) {
+        List<Judged> before = List.copyOf(known.services().values());
+        Map<ServiceName, Judged> judged = LinkedHashMap.newLinkedHashMap(before.size());
+        for (int begin = 0; begin < before.size(); begin += NEIGHBOURS) {
+            int end = Math.min(before.size(), begin + NEIGHBOURS);
+            KeyRange range = new KeyRange(begin == 0 ? all.from() : RegistryKeys.of(before.get(begin).health().key()),
+                    end == before.size() ? all.to() : RegistryKeys.of(before.get(end).health().key()));
+            if (view.isUnchanged(range, known.revision())) {
+                before.subList(begin, end).forEach(same -> judged.put(same.health().key().name(), same));
+            } else {
+                judged.putAll(judge(range, view, known.services()));
+            }
+        }
+        return judged;
+    }
+
+    private static Map<ServiceName, Judged> judge(KeyRange range, ReadView view,
             Map<ServiceName, Judged> before) {
-        List<KeyValue> all = view.read(RegistryKeys.all(namespace), Integer.MAX_VALUE).keys();
+        List<KeyValue> all = view.read(range, Integer.MAX_VALUE).keys();
         Map<ServiceName, Judged> judged = new LinkedHashMap<>();
         int end;
         for (int begin = 0; begin < all.size(); begin = end) {

@@ -1,5 +1,28 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.Check;
+import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.Concern;
+import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.HealthQuestion;
+import dev.roster.server.registry.HealthSurvey;
+import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.InstanceAction;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.OperatorActions;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.ServiceDefinition;
+import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.SharedTrait;
+import dev.roster.server.registry.Traits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,8 +80,8 @@ class HealthSurveyTest {
                     .isEqualTo(new Spread(2, List.of(new Spread.Part("1.0", 1), new Spread.Part("1.1", 1))));
             assertThat(service.changedAt()).isEqualTo(local.clock.instant());
         });
-        assertThat(survey.worst(READER, NAMESPACE, 10).services()).isEmpty();
-        assertThat(survey.worst(READER, new NamespaceName("empty"), 10).total()).isZero();
+        assertThat(list(new HealthQuestion("", Need.ATTENTION, null, false)).services()).isEmpty();
+        assertThat(survey.byNeed(new NamespaceName("empty"))).isEmpty();
     }
 
     @Test
@@ -120,7 +143,7 @@ class HealthSurveyTest {
 
         assertThat(concern("orders")).extracting(Concern::kind, Concern::instances, Concern::detail)
                 .containsExactly(Concern.Kind.MAINTENANCE, 1, "new disk");
-        assertThat(survey.worst(READER, NAMESPACE, 10).total()).isZero();
+        assertThat(list(new HealthQuestion("", Need.ATTENTION, null, false)).total()).isZero();
     }
 
     @Test
@@ -179,6 +202,21 @@ class HealthSurveyTest {
 
         assertThat(seen).hasSize(25).doesNotHaveDuplicates();
         assertThat(page.before() + page.services().size()).isEqualTo(page.total()).isEqualTo(24);
+    }
+
+    @Test
+    void judgesAfterEachChangeAsIfItHadReadEverything() {
+        for (int i = 100; i < 350; i++) {
+            register("s" + i, "a", InstanceStatus.UP, null);
+        }
+        assertThat(survey.byName(NAMESPACE)).hasSize(250);
+
+        for (String service : List.of("s200", "s199", "s199-new", "a-first", "z-last", "s100", "s349")) {
+            register(service, "a", InstanceStatus.DOWN, null);
+            assertThat(survey.byName(NAMESPACE)).isEqualTo(new HealthSurvey(local.store).byName(NAMESPACE));
+            catalog.deregister(EDITOR, key(service, "a"));
+            assertThat(survey.byName(NAMESPACE)).isEqualTo(new HealthSurvey(local.store).byName(NAMESPACE));
+        }
     }
 
     private Listing list(HealthQuestion question) {

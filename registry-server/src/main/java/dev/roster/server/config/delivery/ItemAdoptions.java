@@ -50,12 +50,6 @@ public final class ItemAdoptions {
         this.reports = reports;
     }
 
-    /** Returns those items that some application could not make use of, the worst first; {@code counts} tells how many there are. */
-    public AdoptionPage failing(Caller caller, NamespaceName namespace, int most) {
-        return list(caller, namespace,
-                new AdoptionQuery("", Map.of(), Status.FAILED, AdoptionQuery.Order.NEED, 0, most));
-    }
-
     /** Lists items that the caller may read. */
     public AdoptionPage list(Caller caller, NamespaceName namespace, AdoptionQuery query) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);

@@ -1,5 +1,15 @@
 package dev.roster.server.config.delivery;
 
+import dev.roster.server.config.delivery.AdoptionPage;
+import dev.roster.server.config.delivery.AdoptionQuery;
+import dev.roster.server.config.delivery.ClientName;
+import dev.roster.server.config.delivery.ClientReport;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.DeliverySummary;
+import dev.roster.server.config.delivery.ItemAdoption;
+import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.delivery.ItemClients;
+import dev.roster.server.config.delivery.SharedReports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +86,7 @@ class ItemAdoptionsTest {
         assertThat(page.counts()).containsExactlyInAnyOrderEntriesOf(
                 Map.of(Status.FAILED, 1, Status.CHANGING, 1, Status.APPLIED, 1, Status.UNUSED, 1));
         assertThat(page.complete()).isTrue();
-        assertThat(adoptions.failing(READER, NamespaceName.DEFAULT, 5).items()).containsExactly(failed);
+        assertThat(list("", Map.of(), Status.FAILED, Order.NEED, 0).items()).containsExactly(failed);
         assertThat(list("", Map.of(), null, Order.CLIENTS, 1).items().getFirst().item().name().value())
                 .isEqualTo("late");
     }
@@ -99,7 +109,8 @@ class ItemAdoptionsTest {
     void leavesOutWhatTheCallerMayNotRead() {
         publish("orders", new Expectation.Absent());
 
-        assertThatThrownBy(() -> adoptions.failing(Callers.of(Role.NONE), NamespaceName.DEFAULT, 5))
+        assertThatThrownBy(() -> adoptions.list(Callers.of(Role.NONE), NamespaceName.DEFAULT,
+                new AdoptionQuery("", Map.of(), null, Order.NEED, 0, 5)))
                 .hasMessageContaining("reader");
     }
 
