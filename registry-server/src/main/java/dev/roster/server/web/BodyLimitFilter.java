@@ -48,6 +48,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     private static final int MAX_DISCARDED_BYTES = 2 * MAX_IMPORT_BYTES;
 
     private static final Pattern IMPORTS = Pattern.compile("/api/v1/namespaces/[^/]+/config-imports");
+    private static final Pattern CONSOLE_IMPORTS = Pattern.compile("/console/ns/[^/]+/imports");
 
     private final ProblemWriter problems;
     private final BodyBudget budget;
@@ -78,7 +79,9 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     private static int limit(HttpServletRequest request) {
         String path = request.getRequestURI();
         if (!ApiPaths.isForPrograms(path)) {
-            return MAX_FORM_BYTES;
+            return CONSOLE_IMPORTS.matcher(path).matches() && is(request, "multipart/form-data")
+                    ? MAX_IMPORT_BYTES
+                    : MAX_FORM_BYTES;
         }
         return request.getMethod().equals("POST") && IMPORTS.matcher(path).matches()
                 ? MAX_IMPORT_BYTES
