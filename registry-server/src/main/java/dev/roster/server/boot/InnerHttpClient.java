@@ -40,11 +40,8 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpCookieStore;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.ByteBufferPool;
-import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.io.MemoryEndPointPipe;
 import org.eclipse.jetty.server.ForwardedRequestCustomizer;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.MemoryConnector;
 import org.eclipse.jetty.server.MemoryTransport;
 import org.eclipse.jetty.server.Server;
@@ -59,9 +56,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Large bodies, such as backups, pass in pieces both ways. It follows no redirects and keeps no cookies.
  */
 final class InnerHttpClient extends HttpClient {
-
-    /** What may be under way in one direction before the sender waits: more than any answer that a page is made from. */
-    private static final int MAX_PENDING_BYTES = 16 * 1024 * 1024;
 
     private static final int PIECE_BYTES = 16 * 1024;
 
@@ -88,15 +82,7 @@ final class InnerHttpClient extends HttpClient {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
-        MemoryConnector connector = new MemoryConnector(server, new HttpConnectionFactory(configuration)) {
-            @Override
-            public EndPoint.Pipe connect() {
-                MemoryEndPointPipe pipe = (MemoryEndPointPipe) super.connect();
-                pipe.setLocalEndPointMaxCapacity(MAX_PENDING_BYTES);
-                pipe.setRemoteEndPointMaxCapacity(MAX_PENDING_BYTES);
-                return pipe;
-            }
-        };
+        MemoryConnector connector = new InnerConnector(server, configuration);
         // Its metrics have the name.
         connector.setName("console");
         server.addConnector(connector);
@@ -144,7 +130,7 @@ final class InnerHttpClient extends HttpClient {
         Request translated = translate(request).idleTimeout(Math.max(patienceMillis, IDLE.toMillis()),
                 TimeUnit.MILLISECONDS);
         InputStreamResponseListener listener = new InputStreamResponseListener();
-        // Jetty may answer on the thread that sends or reads, and that of the caller has a request of its own.
+        // Sending may wait for a file, and the caller is to wait no longer than it has said.
         client.getExecutor().execute(() -> translated.send(listener));
         try {
             Response response = listener.get(patienceMillis, TimeUnit.MILLISECONDS);
@@ -182,7 +168,7 @@ final class InnerHttpClient extends HttpClient {
     }
 
     private static Request.Content content(HttpRequest.BodyPublisher body) {
-        if (body.contentLength() > 0 && body.contentLength() <= MAX_PENDING_BYTES) {
+        if (body.contentLength() > 0 && body.contentLength() <= InnerConnector.MAX_PENDING_BYTES) {
             return new BytesRequestContent(read(body, BodySubscribers.ofByteArray()));
         }
         return new InputStreamRequestContent("application/octet-stream", read(body, BodySubscribers.ofInputStream()),
