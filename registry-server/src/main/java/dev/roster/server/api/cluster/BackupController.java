@@ -49,13 +49,19 @@ final class BackupController {
     @GetMapping("/api/v1/cluster/backup")
     @RequiresRole(Role.ADMIN)
     @Audited("cluster.backup")
-    void backup(HttpServletResponse response) throws IOException {
+    void backup(HttpServletResponse response) {
         Backups.Backup backup = backups.begin();
         RevisionHeader.set(response, backup.revision());
         response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
         response.setHeader("Content-Disposition",
                 "attachment; filename=\"roster-" + backup.revision() + ".backup\"");
-        backup.writeTo(response.getOutputStream());
+        try {
+            backup.writeTo(response.getOutputStream());
+        } catch (IOException e) {
+            // Nobody reads this answer. Without it the audit log, by which people tell the age of the last backup, would say "done".
+            throw new ProblemException(
+                    ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The caller has not taken the whole backup"));
+        }
     }
 
     /** The entry of the audit log comes after it: what was stored before is replaced by what the backup has. */

@@ -5,6 +5,7 @@ import dev.roster.api.cluster.MemberRequest;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Members.MemberChangeRefusedException;
 import dev.roster.server.cluster.Members.MemberChangeRefusedException.Reason;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.ProblemException;
@@ -12,6 +13,7 @@ import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -43,7 +45,9 @@ final class MemberController {
     @Audited("member.add")
     @ResponseStatus(HttpStatus.CREATED)
     ClusterStatus add(@RequestBody MemberRequest request) {
-        return after("id", request.id(), members::add);
+        ClusterStatus status = after("id", request.id(), members::add);
+        AuditContext.note("member " + request.id(), "none", "learner");
+        return status;
     }
 
     @PostMapping("/api/v1/cluster/members/{member}/promote")
@@ -64,7 +68,10 @@ final class MemberController {
     @RequiresRole(Role.ADMIN)
     @Audited("cluster.lead")
     ClusterStatus lead(@RequestBody MemberRequest request) {
-        return after("id", request.id(), members::lead);
+        String before = Objects.toString(cluster.status(ReadOptions.LOCAL).leader(), "none");
+        ClusterStatus status = after("id", request.id(), members::lead);
+        AuditContext.note("leader", before, request.id());
+        return status;
     }
 
     private ClusterStatus after(String field, @Nullable String member, Consumer<String> change) {
