@@ -1,0 +1,122 @@
+package dev.roster.console.audit;
+
+import dev.roster.api.Page;
+import dev.roster.api.security.AuditRecord;
+import dev.roster.api.security.AuditVerification;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Moments;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpSession;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The audit log as a timeline, newest first, and whether it can be trusted. */
+@Controller
+@RequestMapping("/console/audit")
+class AuditController {
+
+    private static final int ROWS = 100;
+
+    /** The server looks at 5,000 entries for each; a search that has not filled the page by then goes on by a link. */
+    private static final int MAX_REQUESTS = 4;
+
+    /** A verification reads the whole log, so a session keeps its result for so long. */
+    private static final Duration VERIFIED_FOR = Duration.ofMinutes(10);
+
+    private static final String VERIFIED = Verified.class.getName();
+
+    private final Moments moments;
+
+    AuditController(Moments moments) {
+        this.moments = moments;
+    }
+
+    record Verified(AuditVerification result, Instant at) {}
+
+    /** Entries in a row that are of one day. Those that a full log has carried on may bring a day a second time. */
+    record Day(String date, List<AuditRow> rows) {}
+
+    @GetMapping
+    String timeline(AuditFilter filter, @RequestParam(required = false) @Nullable String cursor, Rights rights, Api api,
+            HttpSession session, Locale locale, Model model, RedirectAttributes redirect) {
+        rights.requireEverywhere(Role.ADMIN);
+        List<AuditRecord> entries = new ArrayList<>();
+        ApiCall call = filter.call(moments);
+        String next = cursor;
+        int requests = 0;
+        try {
+            do {
+                Page<AuditRecord> page = api.list(call.query("limit", ROWS - entries.size()).query("cursor", next),
+                        AuditRecord.class);
+                entries.addAll(page.items());
+                next = page.nextCursor();
+            } while (next != null && entries.size() < ROWS && ++requests < MAX_REQUESTS);
+        } catch (RefusedException e) {
+            if (cursor == null || !e.is("revision-compacted")) {
+                throw e;
+            }
+            Flash.problem(redirect, "list.restarted");
+            return "redirect:/console/audit" + filter.query();
+        }
+        model.addAttribute("filter", filter).addAttribute("query", filter.query())
+                .addAttribute("facets", filter.facets()).addAttribute("days", days(entries, filter, locale))
+                .addAttribute("first", cursor == null).addAttribute("found", entries.size())
+                .addAttribute("older", next == null ? null : filter.with("cursor", next))
+                .addAttribute("unfinished", next != null && entries.size() < ROWS)
+                .addAttribute("verified", verified(api, session));
+        return "console/audit/timeline";
+    }
+
+    @PostMapping("/verification")
+    String verifyAgain(AuditFilter filter, Api api, HttpSession session, RedirectAttributes redirect) {
+        AuditVerification result = verify(api, session).result();
+        if (result.intact()) {
+            Flash.done(redirect, "audit.verified", result.last(), result.head());
+        }
+        return "redirect:/console/audit" + filter.query();
+    }
+
+    private Verified verified(Api api, HttpSession session) {
+        return session.getAttribute(VERIFIED) instanceof Verified kept
+                && kept.at().plus(VERIFIED_FOR).isAfter(moments.now()) ? kept : verify(api, session);
+    }
+
+    private Verified verify(Api api, HttpSession session) {
+        Verified verified = new Verified(api.ask(ApiCall.get("/audit/verification"), AuditVerification.class),
+                moments.now());
+        session.setAttribute(VERIFIED, verified);
+        return verified;
+    }
+
+    private List<Day> days(List<AuditRecord> entries, AuditFilter filter, Locale locale) {
+        ZoneId zone = moments.zone();
+        DateTimeFormatter dates = DateTimeFormatter.ofLocalizedDate(FormatStyle.FULL).withLocale(locale).withZone(zone);
+        List<Day> days = new ArrayList<>();
+        for (AuditRecord entry : entries) {
+            String date = dates.format(entry.at());
+            if (days.isEmpty() || !days.getLast().date().equals(date)) {
+                days.add(new Day(date, new ArrayList<>()));
+            }
+            days.getLast().rows().add(AuditRow.of(entry, filter, zone));
+        }
+        return days;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.roster.server.console;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.zip.ZipInputStream;
+import org.jsoup.parser.Parser;
+
+class AuditPagesTest extends ConsoleTest {
+
+    @Test
+    void showsWhatChangedAndWhatWasRefused() {
+        publish("orders", "a: 1\n");
+        register("orders", "a", "");
+        send(json(here("/configs/broken"), "PUT", "{\"format\":\"json\",\"content\":\"{\"}"));
+
+        openWhenItHas("invalid-document");
+
+        assertThat(browser.page().select(".verdict").text()).startsWith("Intact:");
+        assertThat(browser.page().select(".changes").text()).contains("none → version 1").doesNotContain("sha256");
+        browser.open(browser.page().select(".facet a:contains(Configuration)").attr("href"));
+        assertThat(deeds()).containsExactly("Publish " + namespace + " / broken", "Publish " + namespace + " / orders");
+        browser.click("Refused");
+        browser.click("Last hour");
+        assertThat(deeds()).containsExactly("Publish " + namespace + " / broken");
+        browser.press(browser.button("Verify again"), Map.of());
+        assertThat(browser.notice()).contains("has the hash");
+        assertThat(deeds()).hasSize(1);
+        browser.press(browser.button("Filter"), Map.of("to", "2001-01-01T00:00"));
+        assertThat(deeds()).isEmpty();
+    }
+
+    @Test
+    void showsOnlyWhatDiffersBeforeAndAfter() {
+        register("orders", "a", "");
+        signInAsAdmin();
+        open("/services/orders/actions?do=drain&ids=a");
+        browser.submit("main form[method=post]", Map.of("reason", "ticket 4711"));
+        browser = newBrowser();
+
+        openWhenItHas("instance.change");
+
+        assertThat(browser.page().select(".changes").eachText()).contains("a up → draining ticket 4711");
+    }
+
+    @Test
+    void keepsTheFilterOnOlderPages() {
+        IntStream.rangeClosed(100, 200).forEach(number -> call("PUT", "/semaphores/s" + number, "{\"limit\":1}"));
+
+        openWhenItHas("s200");
+
+        assertThat(deeds()).hasSize(100);
+        browser.click("Older entries");
+        assertThat(deeds()).singleElement().asString().startsWith("Set permits " + namespace);
+    }
+
+    @Test
+    void exportsWhatTheFilterFindsInCellsOfText() throws Exception {
+        String formula = "=1+1&\"<b>_x0041_\"";
+        call("PUT", "/counters/invoices?reason=" + URLEncoder.encode(formula, StandardCharsets.UTF_8), "{\"value\":1}");
+        openWhenItHas(formula);
+
+        Document sheet = sheet(Downloads.save(browser, "Download as spreadsheet"));
+
+        assertThat(sheet.select("row")).hasSize(2);
+        assertThat(sheet.select("c").eachAttr("t")).containsOnly("inlineStr");
+        assertThat(sheet.select("c").eachText()).contains("counter.set", "=1+1&\"<b>_x005F_x0041_\"");
+    }
+
+    @Test
+    void answersAnExportThatIsRefusedWithAPage() {
+        signInAsAdmin().open("/console/audit/export?target=" + "x".repeat(201));
+
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(browser.header("Content-Disposition")).isEmpty();
+    }
+
+    @Test
+    void isForAdminsOfAllNamespaces() {
+        call("PUT", "/grants/user:" + user("audit-local", "reader"), "{\"grants\":[{\"role\":\"admin\"}]}");
+        browser.signIn("audit-local");
+
+        for (String page : List.of("/console/audit", "/console/audit/export")) {
+            browser.open(page + "?namespace=" + namespace);
+            assertThat(browser.status()).as(page).isEqualTo(403);
+        }
+    }
+
+    private void openWhenItHas(String text) {
+        signInAsAdmin();
+        await("the leader adds entries to the chain").atMost(PATIENCE).untilAsserted(() -> assertThat(
+                browser.open("/console/audit?namespace=" + namespace).select("tbody").text()).contains(text));
+    }
+
+    private List<String> deeds() {
+        return browser.page().select(".timeline th[scope=row]").eachText();
+    }
+
+    private static Document sheet(byte[] workbook) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(workbook))) {
+            while (!zip.getNextEntry().getName().endsWith("sheet1.xml")) {
+                zip.closeEntry();
+            }
+            return Parser.xmlParser().parseInput(new String(zip.readAllBytes(), StandardCharsets.UTF_8), "");
+        }
+    }
+}
