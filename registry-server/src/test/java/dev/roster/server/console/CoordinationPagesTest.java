@@ -1,0 +1,191 @@
+package dev.roster.server.console;
+
+import dev.roster.api.coordination.CoordinationSession;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+class CoordinationPagesTest extends ConsoleTest {
+
+    @Test
+    void saysWhoWaitsForWhomAndFindsByHolder() {
+        claim("locks/a-quiet-one", "billing-1");
+        claim("locks/nightly", "reports-1");
+        claim("locks/nightly", "reports-2");
+        signInAsAdmin();
+
+        open("/coordination");
+
+        assertThat(text(".verdict")).isEqualTo("1 program waits for nightly, held by reports-1.");
+        assertThat(browser.rows("#locks").getFirst()).contains("nightly", "1: reports-2")
+                .anyMatch(cell -> cell.endsWith("s ago, of 3,600 s"));
+        open("/coordination?q=LLING");
+        assertThat(text("#locks tbody th")).isEqualTo("a-quiet-one");
+        open("/coordination?q=nothing");
+        assertThat(text(".empty h2")).contains("“nothing”");
+    }
+
+    @Test
+    void breaksALockOnlyWithAReasonWhichTheAuditLogShows() {
+        claim("locks/nightly", "reports-1");
+        claim("locks/nightly", "reports-2");
+        signInAsAdmin();
+        open("/coordination");
+
+        browser.click("Break…");
+        assertThat(text("main form")).contains("reports-1 (user admin) loses the lock", "reports-2 is next");
+        press("Break the lock", Map.of("reason", " "));
+        assertThat(browser.status()).isEqualTo(400);
+        press("Break the lock", Map.of("reason", "hangs since noon"));
+
+        assertThat(text(".verdict")).isEqualTo("reports-2 holds this lock; nobody waits.");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(browser.open("/console/audit?namespace=" + namespace)
+                .select(".changes q").text()).isEqualTo("hangs since noon"));
+    }
+
+    @Test
+    void asksAgainWhenOneWhoWaitedHasBecomeTheLeader() {
+        claim("elections/scheduler", "batch-1");
+        claim("elections/scheduler", "batch-2");
+        signInAsAdmin();
+        open("/coordination/elections/scheduler");
+        browser.click("Take out…");
+        call("DELETE", "/elections/scheduler/claims/batch-1", "");
+
+        press("Take it out of the line", Map.of("reason", "old version"));
+
+        assertThat(browser.status()).isEqualTo(409);
+        assertThat(browser.page().select("#reason").val()).isEqualTo("old version");
+        call("DELETE", "/elections/scheduler/claims/batch-2", "");
+        press("Depose the leader", Map.of());
+        assertThat(browser.notice()).contains("has ended meanwhile");
+    }
+
+    @Test
+    void endsASessionAfterNamingWhatItHolds() {
+        claim("locks/nightly", "reports-1");
+        signInAsAdmin();
+        open("/coordination");
+
+        browser.click("End…");
+        assertThat(text("main form")).contains("it holds: nightly");
+        press("End the session", Map.of("reason", "its host is gone"));
+
+        open("/coordination");
+        assertThat(text(".empty pre")).contains("/api/v1/namespaces/" + namespace + "/counters/hello/add");
+    }
+
+    @Test
+    void makesASemaphoreAndKeepsThePermitsThatAreHeld() {
+        signInAsAdmin();
+        open("/coordination?show=semaphores");
+        press("Make it…", Map.of("name", "bank"));
+        press("Set the permits", Map.of("value", "2"));
+        claim("semaphores/bank", "payments-1");
+        claim("semaphores/bank", "payments-2");
+
+        press("Set the permits", Map.of("value", "1"));
+
+        assertThat(browser.status()).isEqualTo(409);
+        assertThat(text(".verdict")).isEqualTo("Permits held: 2 of 2; nobody waits.");
+        assertThat(browser.page().select("#value").val()).isEqualTo("1");
+    }
+
+    @Test
+    void setsACounterOnlyFromTheValueThatWasShown() {
+        signInAsAdmin();
+        open("/coordination/counters/invoices");
+        press("Set the counter", Map.of("value", "many", "reason", "new year"));
+        assertThat(text("[role=alert]")).contains("no whole number");
+        call("POST", "/counters/invoices/add", "{}");
+
+        press("Set the counter", Map.of("value", "5000"));
+        assertThat(text(".verdict")).isEqualTo("The counter says 1.");
+        press("Set the counter", Map.of());
+
+        assertThat(text(".verdict")).isEqualTo("The counter says 5,000.");
+    }
+
+    @Test
+    void tellsOfAFullQueueAndOfWhatItsRemovalLoses() {
+        call("POST", "/queues/mail/items", "{\"value\":\"a\",\"capacity\":1}");
+        signInAsAdmin();
+        open("/coordination");
+        assertThat(text(".verdict")).contains("mail fills up");
+
+        browser.click("mail");
+        browser.click("Remove…");
+        assertThat(text("main form")).contains("It holds 1 now");
+        press("Remove it", Map.of());
+
+        assertThat(browser.notice()).isEqualTo("mail was removed.");
+        assertThat(browser.rows("#queues")).isEmpty();
+    }
+
+    @Test
+    void breaksABarrierAndRemovesIt() {
+        call("PUT", "/barriers/load/arrivals/a", "{\"parties\":2,\"session\":\"" + session("loader-1") + "\"}");
+        signInAsAdmin();
+        open("/coordination/barriers/load");
+
+        browser.click("Send away…");
+        assertThat(text("main form")).contains("breaks the barrier");
+        press("Send it away", Map.of("reason", "the other never comes"));
+        assertThat(text(".verdict")).startsWith("It is broken");
+        browser.click("Remove…");
+        press("Remove it", Map.of());
+
+        open("/coordination/barriers/load");
+        assertThat(text(".verdict")).startsWith("There is no such barrier");
+    }
+
+    @Test
+    void showsAHundredRowsAPage() {
+        IntStream.rangeClosed(100, 200).forEach(number -> call("POST", "/counters/c" + number + "/add", "{}"));
+        signInAsAdmin();
+        open("/coordination");
+
+        browser.click("96 more");
+        assertThat(browser.rows("#counters")).hasSize(100);
+        browser.click("Next page");
+
+        assertThat(text("#counters tbody th")).isEqualTo("c200");
+    }
+
+    @Test
+    void offersUsersOnlyWhatTheyMayDo() {
+        claim("locks/cart-sweep", "cart-1");
+        claim("locks/nightly", "reports-1");
+        call("PUT", "/grants/user:" + user("cart-keys", "none"),
+                "{\"grants\":[{\"role\":\"editor\",\"kind\":\"keys\",\"name\":\"cart*\"}]}");
+
+        browser.signIn("cart-keys");
+        open("/coordination");
+        assertThat(text("main")).contains("cart-sweep", "Break…").doesNotContain("nightly", "Sessions");
+
+        browser = newBrowser().signIn(user("keys-reader", "reader"));
+        open("/coordination");
+        assertThat(text("main")).contains("nightly", "Sessions").doesNotContain("Break…", "End…");
+        open("/coordination/locks/nightly/claims/reports-1");
+        assertThat(browser.status()).isEqualTo(403);
+    }
+
+    private String session(String name) {
+        return read(call("POST", "/sessions", "{\"ttl\":\"PT1H\",\"name\":\"" + name + "\"}"),
+                CoordinationSession.class).id();
+    }
+
+    private void claim(String what, String program) {
+        call("PUT", "/" + what + "/claims/" + program, "{\"session\":\"" + session(program) + "\"}");
+    }
+
+    private void press(String button, Map<String, String> fields) {
+        browser.press(browser.button(button), fields);
+    }
+
+    private String text(String selector) {
+        return browser.page().select(selector).text();
+    }
+}
