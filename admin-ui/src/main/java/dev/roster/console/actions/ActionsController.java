@@ -11,6 +11,8 @@ import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.services.Followers;
+import dev.roster.console.services.Services;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -21,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
@@ -35,6 +39,28 @@ class ActionsController {
 
     /** A service as a request found it, and those of its instances that are meant. */
     private record Found(String ns, Decision decision, ServiceInstances service, List<Instance> chosen) {}
+
+    @ModelAttribute("maintains")
+    boolean maintains(@PathVariable String ns, Rights rights) {
+        return Services.editsAll(ns, rights);
+    }
+
+    /** Leads from instances to the maintenance of their hosts. */
+    @RequestMapping(method = {RequestMethod.GET, RequestMethod.POST}, path = "/hosts")
+    String hosts(@PathVariable String ns, @PathVariable String service, Choice choice, Api api, Model model,
+            RedirectAttributes redirect) {
+        Found found = find(ns, service, Decision.TAKE_OUT.key(), choice, api, model);
+        if (found == null) {
+            return "console/actions/nothing";
+        }
+        List<String> hosts = found.chosen.stream().map(Instance::host).distinct().toList();
+        if (hosts.size() > MaintenanceController.MAX_HOSTS) {
+            Flash.problem(redirect, "maintenance.many", MaintenanceController.MAX_HOSTS);
+            return "redirect:/console/ns/{ns}/services/{service}";
+        }
+        redirect.addAttribute("host", String.join(" ", hosts));
+        return "redirect:/console/ns/{ns}/maintenance";
+    }
 
     @GetMapping
     String preview(@PathVariable String ns, @PathVariable String service,
@@ -54,7 +80,8 @@ class ActionsController {
         if (found == null) {
             return "console/actions/nothing";
         }
-        Flaw flaw = wish.flaw(found.decision);
+        // A list whose ids are too long for an address sends them here; nothing is typed yet.
+        Flaw flaw = step.equals("choose") ? null : wish.flaw(found.decision);
         if (flaw != null || !step.isEmpty()) {
             response.setStatus(flaw == null ? 200 : 400);
             return page(found, wish, flaw, api, model);
@@ -102,9 +129,7 @@ class ActionsController {
     private static @Nullable Found find(String ns, String name, String what, Choice choice, Api api, Model model) {
         model.addAttribute("name", name);
         Optional<Decision> decision = Decision.of(what);
-        Optional<ServiceInstances> service = api.find(
-                ApiCall.get("/namespaces/{namespace}/services/{service}", ns, name), ServiceInstances.class,
-                "service-not-found");
+        Optional<ServiceInstances> service = Services.find(ns, name, api);
         List<Instance> chosen = service.map(found -> choice.of(found.instances())).orElse(List.of());
         int named = choice.named().size();
         model.addAttribute("gone", choice.all() == null && named > 0 ? named - chosen.size() : 0);

@@ -1,10 +1,10 @@
 package dev.roster.console.actions;
 
 import dev.roster.api.registry.Instance;
+import dev.roster.console.services.InstanceFilter;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param ids the same, parted by spaces
  * @param all anything, for all that the filter of the list shows
  * @param q what the filter looks for
- * @param status that of the filter
+ * @param show that of the filter
  * @param version that of the filter
  * @param zone that of the filter
  * @param at when something was decided about them together, as their override tells it
  */
 record Choice(@Nullable List<String> id, @Nullable String ids, @Nullable String all, @Nullable String q,
-        @Nullable String status, @Nullable String version, @Nullable String zone, @Nullable String at) {
+        @Nullable String show, @Nullable String version, @Nullable String zone, @Nullable String at) {
 
     /** The ids that were named, whether there are such instances or not; empty if they are chosen by something else. */
     List<String> named() {
@@ -34,12 +34,12 @@ record Choice(@Nullable List<String> id, @Nullable String ids, @Nullable String 
     /** Those that are there. */
     List<Instance> of(Collection<Instance> instances) {
         if (all != null) {
-            return instances.stream().filter(this::shows).toList();
+            return instances.stream().filter(new InstanceFilter(q, show, version, zone)::shows).toList();
         }
         if (at != null && !at.isEmpty()) {
             return decidedAt(at, instances);
         }
-        Collection<String> named = java.util.Set.copyOf(named());
+        Collection<String> named = Set.copyOf(named());
         return instances.stream().filter(instance -> named.contains(instance.id())).toList();
     }
 
@@ -48,21 +48,5 @@ record Choice(@Nullable List<String> id, @Nullable String ids, @Nullable String 
         return instances.stream()
                 .filter(instance -> instance.override() != null && instance.override().at().toString().equals(at))
                 .toList();
-    }
-
-    private boolean shows(Instance instance) {
-        return is(status, instance.status().name()) && is(version, instance.version()) && is(zone, instance.zone())
-                && contains(instance);
-    }
-
-    private static boolean is(@Nullable String wanted, @Nullable String value) {
-        return wanted == null || wanted.isEmpty() || wanted.equalsIgnoreCase(Objects.requireNonNullElse(value, ""));
-    }
-
-    private boolean contains(Instance instance) {
-        String needle = q == null ? "" : q.strip().toLowerCase(Locale.ROOT);
-        return needle.isEmpty() || Stream.of(instance.id(), instance.host() + ":" + instance.port(), instance.version(),
-                instance.zone()).filter(Objects::nonNull)
-                .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(needle));
     }
 }

@@ -1,11 +1,12 @@
 package dev.roster.console.actions;
 
 import dev.roster.api.registry.Instance;
-import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
-import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.services.Followers;
+import dev.roster.console.services.InstanceRow;
+import dev.roster.console.services.Services;
 import dev.roster.console.session.Rights;
 import java.util.List;
 import org.springframework.stereotype.Controller;
@@ -31,16 +32,14 @@ class DoneController {
             redirect.addAttribute("ns", ns).addAttribute("service", service);
             return "redirect:/console/ns/{ns}/services/{service}";
         }
-        List<Instance> left = api
-                .find(ApiCall.get("/namespaces/{namespace}/services/{service}", ns, service), ServiceInstances.class,
-                        "service-not-found")
+        List<Instance> left = Services.find(ns, service, api)
                 .map(found -> Choice.decidedAt(at, found.instances())).orElse(List.of());
         model.addAttribute("name", service);
         model.addAttribute("decision", decision);
         model.addAttribute("at", at);
         model.addAttribute("count", Math.max(count, left.size()));
         model.addAttribute("left", left.size());
-        model.addAttribute("rows", left.stream().limit(MAX_ROWS).toList());
+        model.addAttribute("rows", left.stream().limit(MAX_ROWS).map(InstanceRow::new).toList());
         model.addAttribute("word", left.isEmpty() ? null : left.getFirst().override());
         model.addAttribute("followers", Followers.of(ns, service, revision, api));
         model.addAttribute("edits", rights.may(Role.EDITOR, ns, Kind.SERVICES, service));

@@ -4,6 +4,8 @@ import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.ServiceInstances;
+import dev.roster.console.services.InstanceRow;
+import dev.roster.console.services.Traffic;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,9 +105,9 @@ record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Tr
         return hosts.size() == 1 ? hosts.getFirst() : null;
     }
 
-    /** All ids that it changes, as forms carry them. */
+    /** All chosen ids, as forms carry them: another weight may change those that this one leaves alone. */
     public String ids() {
-        return String.join(" ", changes.keySet());
+        return String.join(" ", chosen.stream().map(Instance::id).toList());
     }
 
     /** A link cannot carry all ids of a large choice. */
@@ -139,13 +141,14 @@ record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Tr
      * @param after null when it is removed
      * @param changes whether anything changes
      */
-    record Row(Instance before, @Nullable Instance after, boolean changes, double share, double shareAfter) {}
+    record Row(InstanceRow before, @Nullable InstanceRow after, boolean changes, double share, double shareAfter) {}
 
     /** The first rows of the table. */
     public List<Row> rows() {
         return chosen.stream().limit(MAX_ROWS).map(instance -> {
             BulkResult.Change change = changes.get(instance.id());
-            return new Row(instance, change == null ? instance : change.after(), change != null,
+            Instance then = change == null ? instance : change.after();
+            return new Row(new InstanceRow(instance), then == null ? null : new InstanceRow(then), change != null,
                     before.share(instance.id()), after.share(instance.id()));
         }).toList();
     }

@@ -1,89 +1,87 @@
 package dev.roster.console.services;
 
-import dev.roster.api.registry.Check;
-import dev.roster.api.registry.CheckStatus;
-import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.Instance;
-import dev.roster.api.registry.InstanceOverride;
+import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.ValueCount;
+import dev.roster.api.registry.ValueCounts;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a service's instances. The API gives all of them at once; a page shows some.
+ * A part of a service's instances, those that need somebody first. The API gives all of them at once; a page shows some.
  *
- * @param filter what the instances shown contain in id, address, zone or metadata; empty for all
- * @param total how many instances the service has
- * @param matching how many of them contain the filter
+ * @param query what the filter says
+ * @param matching how many instances it chooses
  * @param number 1-based number of this part
  * @param parts how many parts there are, at least 1
- * @param rows the instances of this part
+ * @param setByHand whether an operator has said something of one that it chooses
  */
-record InstancePage(String filter, int total, int matching, int number, int parts, List<InstanceRow> rows) {
-    private static final int PAGE_SIZE = 200;
+record InstancePage(Query query, int matching, int number, int parts, List<InstanceRow> rows, List<Facet> facets,
+        boolean setByHand) {
+    private static final int PAGE_SIZE = 100;
+    /** Ids of this length in all fit into an address of 8 KB, even if every character is escaped. */
+    private static final int MAX_ID_CHARACTERS = 2000;
+    /** Shorter ids first, so that {@code orders-9} stands before {@code orders-10}. */
+    private static final Comparator<InstanceRow> ORDER = Comparator.comparingInt(InstanceRow::rank)
+            .thenComparingInt(row -> row.instance().id().length()).thenComparing(row -> row.instance().id());
 
-    static InstancePage of(List<Instance> all, String filter, int wanted) {
-        String needle = filter.toLowerCase(Locale.ROOT);
-        List<InstanceRow> matching = all.stream().map(InstanceRow::new).filter(row -> row.contains(needle)).toList();
+    static InstancePage of(List<Instance> all, InstanceFilter filter, int wanted) {
+        List<Instance> found = all.stream().filter(new InstanceFilter(filter.q(), null, null, null)::shows).toList();
+        InstanceFilter rest = filter.without("q");
+        List<InstanceRow> matching = found.stream().filter(rest::shows).map(InstanceRow::new).sorted(ORDER).toList();
         int parts = Math.max(1, Math.ceilDiv(matching.size(), PAGE_SIZE));
         int number = Math.clamp(wanted, 1, parts);
-        List<InstanceRow> rows = matching.stream().skip((number - 1L) * PAGE_SIZE).limit(PAGE_SIZE).toList();
-        return new InstancePage(filter, all.size(), matching.size(), number, parts, rows);
+        Query query = filter.query();
+        List<Facet> facets = new ArrayList<>();
+        facets.add(statuses(found.stream().filter(rest.without("show")::shows).toList(), query));
+        Facet.of("service.version", query, "version", count(found, rest.without("version"), Instance::version),
+                matching.size()).ifPresent(facets::add);
+        Facet.of("service.zone", query, "zone", count(found, rest.without("zone"), Instance::zone), matching.size())
+                .ifPresent(facets::add);
+        return new InstancePage(query, matching.size(), number, parts,
+                matching.stream().skip((number - 1L) * PAGE_SIZE).limit(PAGE_SIZE).toList(), facets,
+                matching.stream().anyMatch(row -> row.instance().override() != null));
     }
 
-    /**
-     * What overrules an instance.
-     *
-     * @param by name of an operator, empty if it is the registry itself
-     * @param reason why, possibly empty
-     */
-    record Decision(String by, String reason) {}
+    /** The address of another part, but for its number. */
+    public String link() {
+        return query.link() + (query.values().isEmpty() ? "page=" : "&page=");
+    }
 
-    /**
-     * An instance as the table shows it.
-     *
-     * @param instance the instance
-     */
-    record InstanceRow(Instance instance) {
-        /** Scheme, host and port; an IPv6 host in brackets. */
-        public String address() {
-            String host = instance.host().contains(":") ? "[" + instance.host() + "]" : instance.host();
-            return (instance.secure() ? "https://" : "http://") + host + ":" + instance.port();
-        }
+    /** Whether the ticked ids may be too long for an address. */
+    public boolean needsPost() {
+        return rows.stream().mapToInt(row -> row.instance().id().length()).sum() > MAX_ID_CHARACTERS;
+    }
 
-        /** The checks that do not pass; each says why. */
-        public List<Check> complaints() {
-            return instance.checks().stream().filter(check -> check.status() != CheckStatus.PASSING).toList();
+    private static Facet statuses(List<Instance> instances, Query query) {
+        List<Facet.Option> options = new ArrayList<>();
+        options.add(Facet.Option.of(query, "show", "services.all", "", instances.size()));
+        options.add(Facet.Option.of(query, "show", "services.need.ATTENTION", InstanceFilter.ATTENTION,
+                instances.stream().map(InstanceRow::new).filter(InstanceRow::needsAttention).count()));
+        for (InstanceStatus status : List.of(InstanceStatus.values()).reversed()) {
+            options.add(Facet.Option.of(query, "show", "act.status." + status, InstanceFilter.label(status),
+                    instances.stream().filter(instance -> instance.status() == status).count()));
         }
+        options.removeIf(option -> option.count() == 0 && !option.current());
+        return new Facet("services.status", options, 0);
+    }
 
-        /** Who decides about its status in place of the instance and its checks; null if nobody does. */
-        public @Nullable Decision decision() {
-            InstanceOverride override = instance.override();
-            HostMaintenance maintenance = instance.maintenance();
-            return switch (instance.statusSource()) {
-                case OVERRIDDEN -> override == null ? null : new Decision(override.by(), override.reason());
-                case MAINTENANCE -> maintenance == null ? null : new Decision(maintenance.by(), maintenance.reason());
-                case FLAPPING -> new Decision("", "");
-                case REGISTERED, CHECKED -> null;
-            };
+    private static ValueCounts count(List<Instance> instances, InstanceFilter filter,
+            Function<Instance, @Nullable String> trait) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (Instance instance : instances) {
+            String value = trait.apply(instance);
+            if (value != null && filter.shows(instance)) {
+                counts.merge(value, 1, Integer::sum);
+            }
         }
-
-        /** The metadata by name, in order. */
-        public Map<String, String> metadata() {
-            return new TreeMap<>(instance.metadata());
-        }
-
-        private boolean contains(String needle) {
-            return needle.isEmpty() || has(instance.id(), needle) || has(address(), needle)
-                    || (instance.zone() != null && has(instance.zone(), needle))
-                    || instance.metadata().entrySet().stream()
-                            .anyMatch(entry -> has(entry.getKey() + "=" + entry.getValue(), needle));
-        }
-
-        private static boolean has(String text, String needle) {
-            return text.toLowerCase(Locale.ROOT).contains(needle);
-        }
+        return new ValueCounts(counts.size(), counts.entrySet().stream()
+                .map(entry -> new ValueCount(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparingInt(ValueCount::count).reversed()).toList());
     }
 }

@@ -1,59 +1,135 @@
 package dev.roster.console.services;
 
-import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
-import dev.roster.console.layout.Flash;
+import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceChange;
+import dev.roster.api.registry.LoadBalancingTable;
+import dev.roster.api.registry.Protection;
+import dev.roster.api.registry.ServiceHistory;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.registry.ServiceReport;
+import dev.roster.api.registry.WeightedInstance;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
+/** The pages that show services, their instances and their subscribers. */
 @Controller
+@RequestMapping("/console/ns/{ns}/services")
 class ServicesController {
     private static final int PAGE_SIZE = 100;
 
-    @GetMapping("/console/ns/{ns}/services")
-    String list(@PathVariable String ns, @RequestParam(defaultValue = "") String prefix,
-            @RequestParam(required = false) @Nullable String cursor, Roster roster, Model model,
-            RedirectAttributes redirect) {
-        String start = prefix.strip();
-        model.addAttribute("prefix", start);
-        model.addAttribute("first", cursor == null);
-        try {
-            model.addAttribute("page", roster.listServices(ns, new ListQuery(start, PAGE_SIZE, cursor)));
-        } catch (RefusedException e) {
-            if (cursor == null || !e.is("revision-compacted")) {
-                throw e;
-            }
-            // A list that was left open for long: its revision is gone, its beginning is not.
-            Flash.problem(redirect, "list.restarted");
-            redirect.addAttribute("ns", ns).addAttribute("prefix", start);
-            return "redirect:/console/ns/{ns}/services";
-        }
+    @GetMapping
+    String list(@PathVariable String ns, @RequestParam(defaultValue = "") String q,
+            @RequestParam(defaultValue = "") String show, @RequestParam(defaultValue = "") String owner,
+            @RequestParam(defaultValue = "") String sort, @RequestParam(required = false) @Nullable String cursor,
+            Rights rights, Api api, Model model) {
+        Query query = Query.NONE.with("q", q.strip()).with("show", show).with("owner", owner).with("sort", sort);
+        ServiceReport report = api.ask(ApiCall.get("/namespaces/{namespace}/service-report", ns)
+                .query("contains", query.get("q")).query("need", query.get("show")).query("owner", query.get("owner"))
+                .query("sort", query.get("sort")).query("limit", PAGE_SIZE).query("cursor", cursor),
+                ServiceReport.class);
+        model.addAttribute("list", new ServiceList(query, report));
+        model.addAttribute("registers", rights.maySome(Role.APPLICATION, ns, Kind.SERVICES));
         return "console/services/list";
     }
 
-    @GetMapping("/console/ns/{ns}/services/{service}")
-    String service(@PathVariable String ns, @PathVariable String service,
-            @RequestParam(defaultValue = "") String filter, @RequestParam(defaultValue = "1") int page, Roster roster,
-            Model model, HttpServletResponse response) {
-        model.addAttribute("name", service);
-        try {
-            model.addAttribute("instances",
-                    InstancePage.of(roster.getService(ns, service).instances(), filter.strip(), page));
-        } catch (RefusedException e) {
-            if (!e.is("service-not-found")) {
-                throw e;
-            }
-            response.setStatus(HttpStatus.NOT_FOUND.value());
-            return "console/services/gone";
+    @GetMapping("/{service}")
+    String service(@PathVariable String ns, @PathVariable String service, InstanceFilter filter,
+            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model,
+            HttpServletResponse response) {
+        offer(ns, service, rights, model);
+        ServiceInstances found = Services.find(ns, service, api).orElse(null);
+        if (found == null) {
+            response.setStatus(404);
+            found = new ServiceInstances(ns, service, 0, null, new Protection(false, 0, 0, 0, null), List.of());
+        }
+        Protection protection = found.protection();
+        InstancePage instances = InstancePage.of(found.instances(), filter, page);
+        ServiceHistory history = history(ns, service, api);
+        model.addAttribute("timeline", Timeline.of(history, _ -> true));
+        model.addAttribute("found", found);
+        model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
+        model.addAttribute("traffic", Traffic.of(found.instances(), protection.threshold()));
+        model.addAttribute("needed", (int) Math.ceil(protection.threshold() * protection.serving()));
+        model.addAttribute("instances", instances);
+        model.addAttribute("followers", Followers.of(ns, service, lastChange(found.instances(), history), api));
+        if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
+            model.addAttribute("config", ServiceItems.of(ns, service, api));
         }
         return "console/services/service";
+    }
+
+    @GetMapping("/{service}/instances/{id}")
+    String instance(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Rights rights,
+            Api api, Model model, HttpServletResponse response) {
+        offer(ns, service, rights, model);
+        model.addAttribute("timeline", Timeline.of(history(ns, service, api), change -> change.id().equals(id)));
+        Instance instance = Services.findInstance(ns, service, id, api).orElse(null);
+        if (instance == null) {
+            response.setStatus(404);
+            return "console/services/instance";
+        }
+        List<WeightedInstance> called = api.find(
+                ApiCall.get("/namespaces/{namespace}/services/{service}/load-balancing", ns, service),
+                LoadBalancingTable.class, "service-not-found").map(LoadBalancingTable::instances).orElse(List.of());
+        double sum = called.stream().mapToDouble(WeightedInstance::weight).sum();
+        Optional<WeightedInstance> own = called.stream().filter(each -> each.id().equals(id)).findFirst();
+        model.addAttribute("row", new InstanceRow(instance));
+        model.addAttribute("metadata", new TreeMap<>(instance.metadata()));
+        model.addAttribute("share", own.map(each -> sum == 0 ? 1.0 / called.size() : each.weight() / sum).orElse(0.0));
+        model.addAttribute("warming", own.filter(WeightedInstance::slowStart).isPresent());
+        return "console/services/instance";
+    }
+
+    @GetMapping("/{service}/subscribers")
+    String subscribers(@PathVariable String ns, @PathVariable String service,
+            @RequestParam(defaultValue = "") String q, Api api, Model model) {
+        long revision = lastChange(Services.find(ns, service, api).map(ServiceInstances::instances).orElse(List.of()),
+                history(ns, service, api));
+        Followers followers = Followers.of(ns, service, revision, api);
+        String needle = q.strip().toLowerCase(Locale.ROOT);
+        model.addAttribute("name", service);
+        model.addAttribute("revision", revision);
+        model.addAttribute("followers", followers);
+        model.addAttribute("query", Query.NONE.with("q", q.strip()));
+        model.addAttribute("rows", followers.named().stream()
+                .filter(each -> String.join("\n", Objects.toString(each.name(), ""), each.caller(), each.address())
+                        .toLowerCase(Locale.ROOT).contains(needle))
+                .limit(PAGE_SIZE).toList());
+        return "console/services/subscribers";
+    }
+
+    private static ServiceHistory history(String ns, String service, Api api) {
+        return api.ask(ApiCall.get("/namespaces/{namespace}/services/{service}/history", ns, service),
+                ServiceHistory.class);
+    }
+
+    private static void offer(String ns, String service, Rights rights, Model model) {
+        model.addAttribute("name", service);
+        model.addAttribute("edits", rights.may(Role.EDITOR, ns, Kind.SERVICES, service));
+        model.addAttribute("registers", rights.may(Role.APPLICATION, ns, Kind.SERVICES, service));
+        model.addAttribute("maintains", Services.editsAll(ns, rights));
+    }
+
+    /** The revision of the last change of an instance. Only the history knows of those that have left. */
+    private static long lastChange(List<Instance> instances, ServiceHistory history) {
+        return Stream.concat(instances.stream().map(Instance::revision),
+                history.changes().stream().map(InstanceChange::revision)).reduce(0L, Math::max);
     }
 }

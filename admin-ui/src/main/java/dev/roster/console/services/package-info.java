@@ -1,7 +1,7 @@
 /**
  * Services and their instances.
  *
- * Purpose: who is running, page by page. Must not know: configuration, users.
+ * Purpose: who is running, how each is, and why. Must not know: how they are changed, users.
  */
 @NullMarked
 package dev.roster.console.services;

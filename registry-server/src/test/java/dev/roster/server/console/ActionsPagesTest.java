@@ -78,9 +78,23 @@ class ActionsPagesTest extends ConsoleTest {
     }
 
     @Test
+    void offersAnotherWeightToAllChosenWhenOneChangesNothing() {
+        call("PUT", "/services/orders/instances/a/override", "{\"weight\":0.5}");
+        signInAsAdmin();
+        open(ACTIONS + "?do=weight&id=a&weight=0.5");
+        assertThat(verdict()).startsWith("Nothing would change");
+        assertThat(browser.page().select("#weight")).hasSize(1);
+
+        open(ACTIONS + "?do=weight&id=a&id=b&weight=0.5");
+        browser.press(browser.button("See what follows"), Map.of("weight", "2"));
+
+        assertThat(browser.page().select("main button").eachText()).contains("Change the weight of 2 instances");
+    }
+
+    @Test
     void removesAllThatAFilterShows() {
         signInAsAdmin();
-        open(ACTIONS + "?do=remove&all=on&q=&zone=eu-1&status=&version=");
+        open(ACTIONS + "?do=remove&all=on&q=&zone=eu-1&show=&version=");
 
         browser.press(browser.button("Remove 2 instances"), Map.of("reason", "sold"));
 

@@ -1,4 +1,4 @@
-package dev.roster.console.actions;
+package dev.roster.console.services;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
  * @param shares what each instance takes that takes any, by id; 1 in total
  * @param zones where there are such instances
  */
-record Traffic(int total, int healthy, boolean guarded, Map<String, Double> shares, Set<String> zones) {
+public record Traffic(int total, int healthy, boolean guarded, Map<String, Double> shares, Set<String> zones) {
 
     /**
      * Computes it.
      *
      * @param threshold share of healthy instances below which the service is protected
      */
-    static Traffic of(Collection<Instance> instances, double threshold) {
+    public static Traffic of(Collection<Instance> instances, double threshold) {
         List<Instance> healthy = instances.stream().filter(instance -> instance.status().isHealthy()).toList();
         long down = instances.stream().filter(instance -> instance.status() == InstanceStatus.DOWN).count();
         boolean guarded = healthy.size() < threshold * (healthy.size() + down);
@@ -49,7 +49,8 @@ record Traffic(int total, int healthy, boolean guarded, Map<String, Double> shar
     }
 
     private static boolean serves(Instance instance) {
-        return instance.status().isHealthy() || instance.status() == InstanceStatus.DOWN;
+        // One that flaps has no weight, even while the service is protected.
+        return instance.status().isHealthy() || (instance.status() == InstanceStatus.DOWN && !instance.flapping());
     }
 
     /** How many instances take traffic. */

@@ -1,4 +1,4 @@
-package dev.roster.console.actions;
+package dev.roster.console.services;
 
 import dev.roster.api.registry.ServiceSubscribers;
 import dev.roster.api.registry.Subscriber;
@@ -11,23 +11,25 @@ import java.util.List;
  *
  * @param all how many follow the service and say what they have taken in
  * @param silent how many follow it and do not say so
- * @param late those that have not taken the change in, possibly not all
+ * @param named who they are, first those that are furthest behind; 1,000 at most
+ * @param late those of the named that have not taken the change in
  * @param unheard members that did not answer, so that nobody knows who follows the service by them
  */
-record Followers(int all, int silent, List<Subscriber> late, List<String> unheard) {
+public record Followers(int all, int silent, List<Subscriber> named, List<Subscriber> late, List<String> unheard) {
 
     /** Asks for those of a service, and which of them have not taken in a revision. */
-    static Followers of(String ns, String service, long revision, Api api) {
+    public static Followers of(String ns, String service, long revision, Api api) {
         ServiceSubscribers answer = api.ask(
                 ApiCall.get("/namespaces/{namespace}/services/{service}/subscribers", ns, service).query("limit", 1000),
                 ServiceSubscribers.class);
-        return new Followers(answer.acknowledging(), answer.silent(), answer.subscribers().stream()
-                .filter(reader -> reader.name() != null && reader.acknowledged() < revision).toList(),
+        return new Followers(answer.acknowledging(), answer.silent(), answer.subscribers(),
+                answer.subscribers().stream()
+                        .filter(reader -> reader.name() != null && reader.acknowledged() < revision).toList(),
                 answer.unheardMembers());
     }
 
-    /** How many have taken it in. */
-    public int knowing() {
-        return Math.max(0, all - late.size());
+    /** How many follow the service. */
+    public int total() {
+        return all + silent;
     }
 }

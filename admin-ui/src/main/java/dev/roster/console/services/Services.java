@@ -1,0 +1,53 @@
+package dev.roster.console.services;
+
+import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.ServiceHealth;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.registry.ServiceReport;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.session.Rights;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What several pages ask about services. */
+public final class Services {
+    /** So many names of 128 characters fit into the address of one request. */
+    private static final int NAMES_AT_ONCE = 40;
+
+    private Services() {}
+
+    /** A service with all its instances; nothing if it has none and is not defined. */
+    public static Optional<ServiceInstances> find(String ns, String service, Api api) {
+        return api.find(ApiCall.get("/namespaces/{namespace}/services/{service}", ns, service), ServiceInstances.class,
+                "service-not-found");
+    }
+
+    /** An instance, if it is registered. */
+    public static Optional<Instance> findInstance(String ns, String service, String id, Api api) {
+        return api.find(ApiCall.get("/namespaces/{namespace}/services/{service}/instances/{id}", ns, service, id),
+                Instance.class, "instance-not-found");
+    }
+
+    /** How some services are, by name. Those that are gone, or that the user may not see, are left out. */
+    public static Map<String, ServiceHealth> health(String ns, List<String> names, Api api) {
+        Map<String, ServiceHealth> found = new HashMap<>();
+        for (int from = 0; from < names.size(); from += NAMES_AT_ONCE) {
+            ApiCall call = ApiCall.get("/namespaces/{namespace}/service-report", ns);
+            for (String name : names.subList(from, Math.min(names.size(), from + NAMES_AT_ONCE))) {
+                call = call.query("service", name);
+            }
+            api.ask(call, ServiceReport.class).services().forEach(health -> found.put(health.name(), health));
+        }
+        return found;
+    }
+
+    /** Whether the user may change every service of a namespace, as the maintenance of a host needs. */
+    public static boolean editsAll(String ns, Rights rights) {
+        return rights.may(Role.EDITOR, ns, Kind.SERVICES, "*");
+    }
+}
