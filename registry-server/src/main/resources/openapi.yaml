@@ -7483,6 +7483,12 @@ components:
         appliedVersion: {type: integer, format: int64, description: 'The version that it runs with, 0 for none'}
         errors: {type: array, items: {$ref: '#/components/schemas/BindingError'}}
         reportedAt: {type: string, format: date-time, description: Since when it says so}
+        profiles:
+          type: array
+          items: {type: string}
+          description: |
+            Its profiles, as far as the items that it follows tell: `orders-eu` of `orders` means `eu`. Ordered by name, not as
+            they are active. Only in the list of the clients of an item.
     ItemClients:
       type: object
       required: [namespace, name, version, clients, named, complete]

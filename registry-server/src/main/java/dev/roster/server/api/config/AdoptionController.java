@@ -73,7 +73,9 @@ final class AdoptionController {
         dev.roster.server.config.delivery.ItemClients.Named found = clients.list(caller, key, contains, version, limit);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(new ItemClients(key.namespace().value(), key.name().value(), found.version(), found.clients(),
-                        found.named().stream().map(AdoptionRecords::client).toList(), found.complete()));
+                        found.named().stream()
+                                .map(one -> AdoptionRecords.client(one, found.profiles().get(one.client()))).toList(),
+                        found.complete()));
     }
 
     private static <E extends Enum<E>> E choice(String parameter, String text, Class<E> type) {

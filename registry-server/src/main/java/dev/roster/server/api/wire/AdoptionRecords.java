@@ -8,6 +8,7 @@ import dev.roster.server.config.delivery.Adoption;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.ItemAdoption;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 /** What applications make of items, as records of the API. */
 public final class AdoptionRecords {
     private AdoptionRecords() {}
@@ -25,9 +26,14 @@ public final class AdoptionRecords {
 
     /** Returns what an application says of an item. */
     public static ItemClient client(Adoption.Client client) {
+        return client(client, null);
+    }
+
+    /** Returns what an application says of an item, and its profiles. */
+    public static ItemClient client(Adoption.Client client, @Nullable List<String> profiles) {
         ItemReport report = client.report();
         return new ItemClient(client.client().value(), client.application(), report.fetched(), report.applied(),
-                errors(report), client.reportedAt());
+                errors(report), client.reportedAt(), profiles);
     }
 
     /** Returns what an application could not apply. */

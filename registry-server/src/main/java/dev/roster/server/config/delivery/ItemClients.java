@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,12 @@ public final class ItemClients {
                 .sorted(DeliverySummary.ORDER).toList();
         int clients = own.size() + others.stream().mapToInt(DeliverySummary::clients).sum();
         boolean known = others.stream().allMatch(other -> other.clients() == other.named().size());
-        return new Named(view.revision().value(), item, current, clients, found.stream().limit(limit).toList(),
+        List<Client> named = found.stream().limit(limit).toList();
+        ClientProfiles profiles = new ClientProfiles(caller, item.namespace());
+        own.forEach(one -> profiles.add(one.all()));
+        profiles.addTold(view, others.stream().flatMap(other -> other.named().stream()).toList());
+        return new Named(view.revision().value(), item, current, clients, named,
+                named.stream().map(Client::client).collect(Collectors.toMap(client -> client, profiles::of)),
                 known && found.size() <= limit);
     }
 
@@ -80,11 +86,14 @@ public final class ItemClients {
      * @param version its current version
      * @param clients how many follow it, whatever was asked for
      * @param named those that were asked for: first those with errors, then by name
+     * @param profiles of each of them, as far as the items that it follows tell
      * @param complete whether these are all that were asked for; other members name few of theirs
      */
-    public record Named(long revision, ItemKey item, long version, int clients, List<Client> named, boolean complete) {
+    public record Named(long revision, ItemKey item, long version, int clients, List<Client> named,
+            Map<ClientName, List<String>> profiles, boolean complete) {
         public Named {
             named = List.copyOf(named);
+            profiles = Map.copyOf(profiles);
         }
     }
 }

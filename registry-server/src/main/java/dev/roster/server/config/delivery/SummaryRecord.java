@@ -39,6 +39,11 @@ final class SummaryRecord {
         return KeyRange.prefix(KEYS + namespace + '/');
     }
 
+    /** Returns the range of what all members say of the items whose names begin with a prefix. */
+    static KeyRange keys(NamespaceName namespace, String prefix) {
+        return KeyRange.prefix(KEYS + namespace + '/' + prefix);
+    }
+
     /** Returns the name of the member that a summary is of. */
     static String member(Key key) {
         String text = key.utf8();

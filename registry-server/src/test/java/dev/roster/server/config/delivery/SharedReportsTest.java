@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,21 @@ class SharedReportsTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    @Test
+    void everyMemberTellsTheProfilesOfClients() {
+        one.reports.add(APPLICATION, new ClientReport(NamespaceName.DEFAULT, new ClientName("a"), "orders", true,
+                Stream.of("orders", "orders-eu", "application-cloud", "orders-default", "limits-us")
+                        .map(item -> new ItemReport(new ItemName(item), 0, 0, List.of())).toList()));
+        one.report("b", 1, 1);
+        one.shared.tick();
+
+        for (Member member : List.of(one, two)) {
+            assertThat(new ItemClients(local.store, member.reports).list(APPLICATION, ORDERS, "", null, 10).profiles())
+                    .containsEntry(new ClientName("a"), List.of("cloud", "eu"))
+                    .containsEntry(new ClientName("b"), List.of());
+        }
     }
 
     @Test

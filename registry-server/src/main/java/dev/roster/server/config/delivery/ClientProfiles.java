@@ -1,0 +1,74 @@
+package dev.roster.server.config.delivery;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.delivery.Adoption.Client;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the profiles of clients from the items that they follow: with {@code orders-eu}, one of {@code orders} has the profile
+ * {@code eu}. Only items that the caller may read count. Made for one answer.
+ */
+final class ClientProfiles {
+    private static final String SHARED = "application";
+
+    /** What Spring calls the profile that is there when none is active. */
+    private static final String DEFAULT_PROFILE = "default";
+
+    /** Most summaries that are read for an application: 20 profiles at five members. */
+    private static final int MAX_SUMMARIES = 100;
+
+    private final Caller caller;
+    private final NamespaceName namespace;
+    private final Map<ClientName, SortedSet<String>> profiles = new HashMap<>();
+
+    ClientProfiles(Caller caller, NamespaceName namespace) {
+        this.caller = caller;
+        this.namespace = namespace;
+    }
+
+    /** Looks at what a client has reported to this member. */
+    void add(ClientReport report) {
+        report.items().forEach(item -> note(report.client(), report.application(), item.item()));
+    }
+
+    /** Looks for clients of other members in what these have told. */
+    void addTold(ReadView view, List<Client> clients) {
+        for (String prefix : clients.stream().flatMap(client -> prefixes(client.application())).distinct().toList()) {
+            for (KeyValue stored : view.read(SummaryRecord.keys(namespace, prefix), MAX_SUMMARIES).keys()) {
+                ItemName item = SummaryRecord.item(stored.key());
+                SummaryRecord.read(item, stored).named().forEach(one -> note(one.client(), one.application(), item));
+            }
+        }
+    }
+
+    /** Returns the profiles of a client by name; reports do not tell in which order they are active. */
+    List<String> of(ClientName client) {
+        SortedSet<String> known = profiles.get(client);
+        return known == null ? List.of() : List.copyOf(known);
+    }
+
+    private void note(ClientName client, @Nullable String application, ItemName item) {
+        String name = item.value();
+        if (!name.equals(application) && caller.may(Role.READER, new ItemKey(namespace, item).place())) {
+            prefixes(application).filter(name::startsWith).findFirst().map(prefix -> name.substring(prefix.length()))
+                    .filter(profile -> !profile.equals(DEFAULT_PROFILE))
+                    .ifPresent(profile -> profiles.computeIfAbsent(client, _ -> new TreeSet<>()).add(profile));
+        }
+    }
+
+    private static Stream<String> prefixes(@Nullable String application) {
+        return Stream.concat(Stream.ofNullable(application), Stream.of(SHARED)).map(base -> base + "-");
+    }
+}
