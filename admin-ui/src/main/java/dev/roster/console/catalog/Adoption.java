@@ -1,0 +1,97 @@
+package dev.roster.console.catalog;
+
+import dev.roster.api.config.AdoptedVersion;
+import dev.roster.api.config.ConfigAdoption;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.ItemClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who runs which version of an item.
+ *
+ * @param clients how many follow the item
+ * @param well how many run the current version, or that of the gray release, without errors
+ * @param failed how many report errors
+ * @param example one of these, null if none is named
+ * @param groups by the version that they run: those with errors first, then the oldest
+ */
+record Adoption(int clients, int well, int failed, @Nullable ItemClient example, List<Group> groups) {
+    /** Most clients that a group names with errors, and most without. The page of clients has the rest. */
+    private static final int MAX_NAMED = 5;
+
+    /** What a version is to its item. Its text is {@code config.standing.<name>}. */
+    enum Standing {
+        CURRENT, GRAY, BEHIND, WITHDRAWN;
+
+        static Standing of(long version, long current, @Nullable GrayRelease gray) {
+            if (version <= current) {
+                return version == current ? CURRENT : BEHIND;
+            }
+            return gray != null && gray.version() == version ? GRAY : WITHDRAWN;
+        }
+
+        /** Class of its tag and of its share. */
+        public String style() {
+            return switch (this) {
+                case CURRENT -> "ok";
+                case GRAY -> "new leader";
+                case BEHIND, WITHDRAWN -> "warm";
+            };
+        }
+    }
+
+    /**
+     * The clients that run one version.
+     *
+     * @param version 0 for none
+     * @param failing some of those with errors
+     * @param others names of some of those without
+     * @param reportedAt the latest news from any, null if none is named
+     */
+    record Group(long version, Standing standing, int clients, List<ItemClient> failing, List<String> others,
+            @Nullable Instant reportedAt) {
+        public int unnamed() {
+            return clients - failing.size() - others.size();
+        }
+    }
+
+    /** Takes the numbers from {@code counts}, since not every client of a cluster is named. */
+    static Adoption of(ConfigAdoption counts, List<ItemClient> named, @Nullable GrayRelease gray) {
+        List<Group> groups = new ArrayList<>();
+        int well = counts.applied();
+        for (AdoptedVersion version : counts.versions()) {
+            Standing standing = Standing.of(version.version(), counts.version(), gray);
+            List<ItemClient> running = named.stream().filter(client -> client.appliedVersion() == version.version())
+                    .toList();
+            if (standing == Standing.GRAY) {
+                well += version.clients() - (int) running.stream().filter(Adoption::fails).count();
+            }
+            if (version.clients() > 0) {
+                groups.add(group(version, standing, running));
+            }
+        }
+        groups.sort(Comparator.comparing((Group group) -> group.failing().isEmpty()).thenComparingLong(Group::version));
+        return new Adoption(counts.clients(), well, counts.versions().stream().mapToInt(AdoptedVersion::failed).sum(),
+                named.stream().filter(Adoption::fails).findFirst().orElse(null), groups);
+    }
+
+    /** How many neither run what they should nor report errors. */
+    public int waiting() {
+        return clients - well - failed;
+    }
+
+    private static Group group(AdoptedVersion version, Standing standing, List<ItemClient> running) {
+        return new Group(version.version(), standing, version.clients(),
+                running.stream().filter(Adoption::fails).limit(MAX_NAMED).toList(),
+                running.stream().filter(client -> !fails(client)).limit(MAX_NAMED).map(ItemClient::client).toList(),
+                running.stream().map(ItemClient::reportedAt).max(Comparator.naturalOrder()).orElse(null));
+    }
+
+    private static boolean fails(ItemClient client) {
+        return !client.errors().isEmpty();
+    }
+}

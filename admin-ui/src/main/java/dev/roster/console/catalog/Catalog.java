@@ -1,0 +1,150 @@
+package dev.roster.console.catalog;
+
+import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigDetails;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigMetadata;
+import dev.roster.api.config.ConfigSchema;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.EffectiveConfig;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.ItemClients;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** The configuration of one namespace as one user may read it. Secrets are masked in every answer. */
+record Catalog(Api api, String namespace) {
+    /** What stands in place of a secret. */
+    static final String MASK = "{cipher}***";
+
+    /** The largest page that the API gives. */
+    static final int MAX_LISTED = 1000;
+
+    private static final String NO_ITEM = "config-not-found";
+
+    /** Reads a path below the namespace. */
+    ApiCall get(String path) {
+        return ApiCall.get("/namespaces/{namespace}" + path, namespace);
+    }
+
+    /** Reads a path below an item. */
+    ApiCall get(String item, String path) {
+        return ApiCall.get("/namespaces/{namespace}/configs/{item}" + path, namespace, item);
+    }
+
+    Optional<ConfigItem> current(String item) {
+        return api.find(masked(get(item, "")), ConfigItem.class, NO_ITEM);
+    }
+
+    ConfigItem version(String item, long version) {
+        return api.ask(masked(get(item, "/versions/" + version)), ConfigItem.class);
+    }
+
+    /** The latest versions, newest first. Empty if there never was one, or the user may not know. */
+    List<ConfigVersion> versions(String item, int most) {
+        return ifVisible(() -> api.list(get(item, "/versions").query("limit", most), ConfigVersion.class).items())
+                .orElse(List.of());
+    }
+
+    /** Whether the item exists and the user may read it. */
+    boolean has(String item) {
+        return versions(item, 1).stream().anyMatch(last -> last.action() != ConfigVersion.Action.DELETED);
+    }
+
+    ItemClients clients(String item, String contains, @Nullable Long version) {
+        return api.ask(get(item, "/clients").query("contains", contains).query("version", version)
+                .query("limit", MAX_LISTED), ItemClients.class);
+    }
+
+    /** The gray release of an item that has not ended. */
+    Optional<GrayRelease> grayRelease(String item) {
+        return api.list(get(item, "/gray-releases"), GrayRelease.class).items().stream()
+                .filter(release -> release.status() == GrayRelease.Status.RUNNING
+                        || release.status() == GrayRelease.Status.PAUSED)
+                .findFirst();
+    }
+
+    /** The change sets that are not finished, by the items that they have drafts of. */
+    Map<String, List<ChangeSetSummary>> changeSets() {
+        ApiCall call = get("/change-sets").query("pending", true).query("limit", MAX_LISTED);
+        Map<String, List<ChangeSetSummary>> byItem = new HashMap<>();
+        for (ChangeSetSummary set : api.list(call, ChangeSetSummary.class).items()) {
+            Objects.requireNonNullElse(set.items(), List.<String>of())
+                    .forEach(item -> byItem.computeIfAbsent(item, _ -> new ArrayList<>()).add(set));
+        }
+        return byItem;
+    }
+
+    ConfigDetails details(String item) {
+        return api.ask(get(item, "/details"), ConfigDetails.class);
+    }
+
+    ConfigSchema schema(String item) {
+        return api.ask(get(item, "/schema"), ConfigSchema.class);
+    }
+
+    ConfigMetadata metadata(String application) {
+        return api.ask(ApiCall.get(MetadataController.API_PATH, namespace, application), ConfigMetadata.class);
+    }
+
+    /**
+     * What an application ends up with.
+     *
+     * @param instance empty for what most have
+     * @param prefix what the names of properties begin with, possibly empty
+     */
+    EffectiveConfig effective(Target target, String instance, String prefix) {
+        return api.ask(about(target, "/effective-config").query("prefix", prefix)
+                .query("instance", instance.isEmpty() ? null : instance), EffectiveConfig.class);
+    }
+
+    ConfigComparison compare(Target target, String otherNamespace, Target other) {
+        return api.ask(about(target, "/effective-config/comparison").query("toNamespace", otherNamespace)
+                .query("toProfiles", other.profilesParameter()), ConfigComparison.class);
+    }
+
+    ConfigComparison compare(String item, long from, long to) {
+        return api.ask(masked(get(item, "/comparison")).query("from", from).query("to", to), ConfigComparison.class);
+    }
+
+    /**
+     * Asks for something that a page can do without. Empty if it does not exist, cannot exist under that name, or is closed to
+     * the user.
+     */
+    static <T> Optional<T> ifVisible(Supplier<T> question) {
+        try {
+            return Optional.of(question.get());
+        } catch (RefusedException e) {
+            if (isAboutTheQuestion(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the server would answer another question, so that the form for it is worth showing. */
+    static boolean isAboutTheQuestion(RefusedException e) {
+        return e.status() == HttpStatus.BAD_REQUEST.value() || e.status() == HttpStatus.FORBIDDEN.value()
+                || e.status() == HttpStatus.NOT_FOUND.value();
+    }
+
+    private ApiCall about(Target target, String path) {
+        return masked(get(path)).query("application", target.application()).query("profiles",
+                target.profilesParameter());
+    }
+
+    private static ApiCall masked(ApiCall call) {
+        return call.query("secrets", "masked");
+    }
+}

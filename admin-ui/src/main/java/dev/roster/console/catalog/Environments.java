@@ -1,0 +1,43 @@
+package dev.roster.console.catalog;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Guesses from their names which namespaces somebody wants to compare: staging with production, shop-dev with shop-test. */
+final class Environments {
+    /** Usual words for the stages that a change goes through, the last stage first. */
+    private static final List<Set<String>> STAGES = List.of(Set.of("production", "prod", "prd", "live"),
+            Set.of("staging", "stage", "stg", "preprod", "pre", "uat"), Set.of("test", "testing", "qa"),
+            Set.of("development", "dev"));
+
+    private Environments() {}
+
+    /** The other namespaces, the likeliest first: those named alike but for the stage, then by how near the stage is. */
+    static List<String> nearest(String namespace, List<String> all) {
+        return all.stream().filter(other -> !other.equals(namespace))
+                .sorted(Comparator.comparing((String other) -> !withoutStage(other).equals(withoutStage(namespace)))
+                        .thenComparingInt(other -> Math.abs(stage(other) - stage(namespace)))
+                        .thenComparingInt(Environments::stage))
+                .toList();
+    }
+
+    static boolean isStage(String word) {
+        return stage(word) < STAGES.size();
+    }
+
+    private static int stage(String name) {
+        return IntStream.range(0, STAGES.size()).filter(stage -> words(name).anyMatch(STAGES.get(stage)::contains))
+                .findFirst().orElse(STAGES.size());
+    }
+
+    private static List<String> withoutStage(String name) {
+        return words(name).filter(word -> !isStage(word)).toList();
+    }
+
+    private static Stream<String> words(String name) {
+        return Stream.of(name.split("-", -1));
+    }
+}

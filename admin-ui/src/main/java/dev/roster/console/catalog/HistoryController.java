@@ -1,0 +1,108 @@
+package dev.roster.console.catalog;
+
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.PropertyOrigin;
+import dev.roster.client.ApiCall;
+import dev.roster.console.diff.DiffView;
+import dev.roster.console.gateway.Api;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What became of an item: its versions, and what any two of them differ in. */
+@Controller
+@RequestMapping("/console/ns/{ns}/configs/{item}")
+class HistoryController {
+    private static final int PAGE_SIZE = 50;
+
+    /**
+     * A version in the history.
+     *
+     * @param before the version that it changed, null if that is not on this page
+     */
+    record Row(ConfigVersion entry, @Nullable Long before) {
+        public boolean hasContent() {
+            return entry.action() != ConfigVersion.Action.DELETED;
+        }
+    }
+
+    /** The last version before another that everybody had, of some that are listed newest first. */
+    static Optional<Long> before(long version, List<ConfigVersion> versions) {
+        return versions.stream().filter(one -> one.version() < version && one.action() != ConfigVersion.Action.DELETED
+                && one.action() != ConfigVersion.Action.STAGED).map(ConfigVersion::version).findFirst();
+    }
+
+    @GetMapping("/history")
+    String history(@PathVariable String ns, @PathVariable String item,
+            @RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
+        Catalog catalog = new Catalog(api, ns);
+        ApiCall call = catalog.get(item, "/versions").query("limit", PAGE_SIZE);
+        CursorPage<ConfigVersion> page = CursorPage.read(cursor,
+                at -> api.list(call.query("cursor", at), ConfigVersion.class));
+        List<Row> rows = page.items().stream()
+                .map(one -> new Row(one, before(one.version(), page.items()).orElse(null))).toList();
+        describe(catalog, item, model);
+        model.addAttribute("page", page).addAttribute("rows", rows);
+        model.addAttribute("here", Address.of(ns, "configs", item, "history"));
+        model.addAttribute("newest", rows.stream().filter(Row::hasContent).findFirst().orElse(null));
+        return "console/catalog/history";
+    }
+
+    @GetMapping("/versions/{version}")
+    String version(@PathVariable String ns, @PathVariable String item, @PathVariable long version,
+            @RequestParam(defaultValue = "1") int line, Api api, Model model) {
+        Catalog catalog = new Catalog(api, ns);
+        ConfigItem shown = catalog.version(item, version);
+        describe(catalog, item, model);
+        model.addAttribute("shown", shown).addAttribute("listing",
+                Listing.around(line, shown.content(), new LineNotes()));
+        model.addAttribute("here", Address.of(ns, "configs", item, "versions", Long.toString(version)));
+        return "console/catalog/version";
+    }
+
+    /** The content of a version as a file, byte for byte but for its secrets. */
+    @GetMapping("/versions/{version}/content")
+    ResponseEntity<byte[]> content(@PathVariable String ns, @PathVariable String item, @PathVariable long version,
+            Api api) {
+        ConfigItem shown = new Catalog(api, ns).version(item, version);
+        String ending = shown.format() == ConfigFormat.TEXT ? "txt" : shown.format().name().toLowerCase(Locale.ROOT);
+        return TextFile.download(item + ".v" + version + "." + ending, shown.content());
+    }
+
+    @GetMapping("/compare")
+    String compare(@PathVariable String ns, @PathVariable String item, @RequestParam long from, @RequestParam long to,
+            @RequestParam(defaultValue = "unified") String view, @RequestParam(defaultValue = "0") int offset, Api api,
+            Model model) {
+        Catalog catalog = new Catalog(api, ns);
+        ConfigItem before = catalog.version(item, from);
+        ConfigItem after = catalog.version(item, to);
+        model.addAttribute("name", item).addAttribute("before", before).addAttribute("after", after);
+        model.addAttribute("here", Address.of(ns, "configs", item, "compare").with("from", from).with("to", to));
+        model.addAttribute("diff", DiffView.between(before.content(), after.content(), "split".equals(view)));
+        if (!Listing.isLarge(before) && !Listing.isLarge(after)) {
+            ConfigComparison comparison = catalog.compare(item, from, to);
+            Paging paging = Paging.at(offset, comparison.differences().size());
+            Function<PropertyOrigin, Origin> link = origin -> Origin.inVersion(ns, origin);
+            model.addAttribute("comparison", comparison).addAttribute("paging", paging);
+            model.addAttribute("rows", Difference.of(paging.of(comparison.differences()), link, link));
+        }
+        return "console/catalog/versions";
+    }
+
+    private static void describe(Catalog catalog, String item, Model model) {
+        model.addAttribute("name", item);
+        model.addAttribute("currentVersion", catalog.current(item).map(ConfigItem::version).orElse(0L));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Details, schema and Spring metadata. */
+class ItemDetailsPagesTest extends CatalogTest {
+
+    @BeforeEach
+    void openItem() {
+        publish("orders", "port: 1\n");
+        open("/configs/orders");
+    }
+
+    @Test
+    void savesDetailsOnceTheLabelsAreRight() {
+        publish("other", "");
+        browser.click("Change details");
+        browser.press(browser.button("Save details"),
+                Map.of("owner", "orders-team", "description", "Where orders go", "labels", "team"));
+        assertThat(textOf(".field-error")).contains("“team”", "key=value");
+
+        browser.press(browser.button("Save details"), Map.of("labels", "team = a&b+c\r\n\r\ntier=1"));
+        assertThat(textOf("#about")).contains("Where orders go", "orders-team");
+        browser.click("team=a&b+c");
+        browser.click("All 1");
+        assertThat(textsOf("#items th[scope=row]")).containsExactly("orders");
+    }
+
+    @Test
+    void showsWhatSomebodyElseSavedBeforeReplacingIt() {
+        browser.click("Change details");
+        call("PUT", "/configs/orders/details", "{\"owner\":\"platform\"}");
+        browser.press(browser.button("Save details"), Map.of("owner", "orders-team"));
+        assertThat(textOf("main .problem")).contains("nothing was saved", "platform");
+
+        browser.press(browser.button("Save details"), Map.of());
+        assertThat(textOf("#about")).contains("orders-team");
+    }
+
+    @Test
+    void setsAndRemovesASchema() {
+        browser.click("No schema");
+        browser.press(browser.button("Save schema"), Map.of("schema", "{broken"));
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(textOf("#schema")).isEqualTo("{broken");
+
+        call("PUT", "/configs/orders/schema", "{\"schema\":\"{}\"}");
+        browser.press(browser.button("Save schema"), Map.of("schema", "{\"required\":[\"port\"]}"));
+        assertThat(textOf("#stored")).isEqualTo("{}");
+        browser.press(browser.button("Save schema"), Map.of());
+        assertThat(send(here("/configs/orders/schema")).body()).contains("port");
+
+        browser.press(browser.button("Remove schema"), Map.of());
+        assertThat(textOf(".verdict")).isEqualTo("This item has no schema.");
+    }
+
+    @Test
+    void setsAddsToAndRemovesMetadata() {
+        String metadata = "{\"properties\":[{\"name\":\"orders.%s\",\"type\":\"java.lang.Integer\"}]}";
+        browser.click("No metadata");
+        browser.press(browser.button("Save metadata"), Map.of("metadata", "{broken", "refuse", "true"));
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(textOf("#metadata")).isEqualTo("{broken");
+
+        browser.press(browser.button("Save metadata"), Map.of("metadata", metadata.formatted("port")));
+        browser.press(browser.button("Save metadata"),
+                Map.of("metadata", metadata.formatted("limit"), "append", "true"));
+        assertThat(textOf(".verdict"))
+                .isEqualTo("Roster knows 2 properties of this application. Versions with faults are refused.");
+
+        browser.press(browser.button("Remove metadata"), Map.of());
+        assertThat(textOf(".verdict")).startsWith("Roster does not know");
+    }
+}
