@@ -1464,6 +1464,12 @@ paths:
           in: query
           description: Comment of the versions
           schema: {type: string, maxLength: 500}
+        - name: changeSet
+          in: query
+          description: >-
+            Title of a change set. Nothing is published then: what would change becomes its drafts, also where the namespace asks
+            for review. The limits of a change set hold, details of items are left out, and `overwrite` is refused
+          schema: {type: string, maxLength: 200}
       requestBody:
         required: true
         content:
@@ -7197,6 +7203,7 @@ components:
         malformed: {type: integer, format: int32, description: How many entries cannot be imported}
         ignored: {type: integer, format: int32, description: How many entries are no configuration}
         items: {type: array, items: {$ref: '#/components/schemas/ConfigImportItem'}}
+        changeSet: {type: integer, format: int64, description: 'Id of the change set that has the changes as drafts, if one was made'}
     ConfigImportItemOutcome: {type: string, enum: [created, changed, unchanged, skipped, conflict, malformed, ignored]}
     ConfigImportItem:
       type: object
@@ -7233,6 +7240,7 @@ components:
         conflict: {$ref: '#/components/schemas/ConfigCopyRequestConflict'}
         preview: {type: boolean, default: false, description: Whether only to tell what would be done}
         comment: {type: string, maxLength: 500}
+        changeSet: {type: string, maxLength: 200, description: 'Title of a change set to make instead of publishing, as for an import'}
     PublishRulesRequest:
       type: object
       additionalProperties: false

@@ -20,12 +20,23 @@ import org.jspecify.annotations.Nullable;
  * @param malformed how many entries cannot be imported
  * @param ignored how many entries are no configuration
  * @param items what becomes of each entry: items by name, then the rest in the order of the archive
+ * @param changeSet id of the change set that has the changes as drafts, null if none was made
  */
 public record ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
         @Nullable String outerFolder, boolean preview, long revision, int created, int changed, int unchanged,
-        int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items) {
+        int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items,
+        @Nullable Long changeSet) {
     public ConfigImportReport {
         items = List.copyOf(items);
+    }
+
+    /** Makes one of an import that made no change set. */
+    public ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
+            @Nullable String outerFolder,
+            boolean preview, long revision, int created, int changed, int unchanged, int skipped, int conflicting,
+            int malformed, int ignored, List<ConfigImportItem> items) {
+        this(namespace, source, recognizedBy, outerFolder, preview, revision, created, changed, unchanged, skipped,
+                conflicting, malformed, ignored, items, null);
     }
 
     /** As it was before imports told how they know what an archive is. */

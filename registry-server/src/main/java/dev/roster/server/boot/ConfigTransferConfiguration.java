@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ConfigExports;
 import dev.roster.server.config.transfer.ConfigImports;
@@ -18,9 +19,10 @@ import org.springframework.context.annotation.Configuration;
 class ConfigTransferConfiguration {
 
     @Bean
-    ConfigImports configImports(Store store, ConfigReleases releases, SecretVault vault, AuditStamp stamp,
+    ConfigImports configImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
+            AuditStamp stamp,
             SecureRandom random, MeterRegistry meters) {
-        return new ConfigImports(store, releases, vault, stamp, random::nextLong, meters);
+        return new ConfigImports(store, releases, changeSets, vault, stamp, random::nextLong, meters);
     }
 
     @Bean

@@ -27,7 +27,8 @@ final class ImportRecords {
                 report.outerFolder(), report.preview(), report.revision(),
                 count(report, Outcome.CREATED), count(report, Outcome.CHANGED), count(report, Outcome.UNCHANGED),
                 count(report, Outcome.SKIPPED), count(report, Outcome.CONFLICT), count(report, Outcome.MALFORMED),
-                count(report, Outcome.IGNORED), report.items().stream().map(ImportRecords::item).toList());
+                count(report, Outcome.IGNORED), report.items().stream().map(ImportRecords::item).toList(),
+                report.changeSet());
     }
 
     static ConfigImportRun run(ImportRun run) {

@@ -69,6 +69,7 @@ final class TransferController {
             @RequestParam(required = false) @Nullable String searchPaths,
             @RequestParam(required = false) @Nullable String label,
             @RequestParam(required = false) @Nullable String comment,
+            @RequestParam(required = false) @Nullable String changeSet,
             @RequestBody(required = false) byte @Nullable [] body) {
         NamespaceName where = new NamespaceName(namespace);
         SourceOptions said = new SourceOptions(
@@ -77,7 +78,7 @@ final class TransferController {
                 encoding == null ? null : encoding(encoding), keepExtensions, keepFolder, environment, prefix, dataKey,
                 searchPaths == null ? null : SearchPaths.of(searchPaths), label);
         ImportOptions options = new ImportOptions(said, choice("conflict", conflict, ConflictChoice.values()), preview,
-                skipMalformed, comment);
+                skipMalformed, comment).asChangeSet(changeSet);
         byte[] archive = body == null ? new byte[0] : body;
         return answer(runs.run(caller, id, progress -> imports.run(caller, where, archive, options, progress)));
     }
@@ -101,7 +102,7 @@ final class TransferController {
         }
         NamespaceName source = new NamespaceName(from);
         ImportOptions options = new ImportOptions(SourceOptions.DEFAULT, choice(request.conflict()),
-                Boolean.TRUE.equals(request.preview()), false, request.comment());
+                Boolean.TRUE.equals(request.preview()), false, request.comment()).asChangeSet(request.changeSet());
         return answer(runs.run(caller, null, progress -> imports.copy(caller, source, to, options, progress)));
     }
 

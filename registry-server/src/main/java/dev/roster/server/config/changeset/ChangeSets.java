@@ -87,7 +87,19 @@ public final class ChangeSets {
      * @throws TooManyChangeSetsException if {@value #MAX_OPEN} of the namespace are open
      */
     public ChangeSet create(Caller caller, NamespaceName namespace, About about) {
+        return create(caller, namespace, about, List.of());
+    }
+
+    /**
+     * Makes a change set with its drafts, by one transaction.
+     *
+     * @param changes each of another item of the namespace
+     * @throws TooManyChangeSetsException if {@value #MAX_OPEN} of the namespace are open
+     * @throws InvalidArgumentException if they are more than a change set holds
+     */
+    public ChangeSet create(Caller caller, NamespaceName namespace, About about, List<ItemChange> changes) {
         caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        changes.forEach(change -> requireEditable(caller, namespace, change));
         return OptimisticChange.byThePresent(store, MAX_ATTEMPTS, view -> {
             ChangeSetKey key = new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1);
             if (view.count(ChangeSetKeys.allOpen(namespace)) >= MAX_OPEN) {
@@ -96,7 +108,12 @@ public final class ChangeSets {
             Instant now = clock.instant();
             ChangeSet set = new ChangeSet(key, 1, about, Status.OPEN, caller.name(), now, caller.name(), now, List.of(),
                     List.of(), null, null, List.of());
-            if (Outcome.await(store.commit(creation(view, set))).succeeded()) {
+            List<ChangeSetUpdate> updates = new ArrayList<>();
+            for (ItemChange change : changes) {
+                updates.add(withDraft(view, set, change));
+                set = updates.getLast().next();
+            }
+            if (Outcome.await(store.commit(creation(view, set, updates))).succeeded()) {
                 return Optional.of(set);
             }
             return Optional.empty();
@@ -170,30 +187,38 @@ public final class ChangeSets {
      * @throws InvalidArgumentException if it would have too many or too large drafts
      */
     public ChangeSet saveDraft(Caller caller, ChangeSetKey key, long expectedNumber, ItemChange change) {
-        caller.require(Role.EDITOR, change.item().place());
-        if (!change.item().namespace().equals(key.namespace())) {
-            throw new IllegalArgumentException(change.item() + " is not in the namespace of " + key);
-        }
+        requireEditable(caller, key.namespace(), change);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             requireOpen(set);
-            if (change instanceof ItemChange.Publish publish) {
-                publish.publication().requireAllowed(change.item(), new DocumentChecks(view));
-            }
-            Instant now = clock.instant();
-            SecretVault.Sealed sealed = sealed(view, change);
-            Draft draft = Drafts.of(change, sealed.content(), caller.name(), now);
-            List<DraftEntry> drafts = new ArrayList<>(set.drafts());
-            drafts.removeIf(known -> known.item().equals(draft.entry().item()));
-            drafts.add(draft.entry());
-            drafts.sort(Comparator.comparing(DraftEntry::item));
-            checkSize(drafts);
-            Key contentKey = ChangeSetKeys.draft(key, draft.entry().item());
-            String content = draft.content();
-            return new ChangeSetUpdate(set.with(Status.OPEN, caller.name(), now).withDrafts(drafts), sealed.compares(),
-                    List.of(content == null
-                            ? new DeleteKeys(contentKey)
-                            : new PutKey(contentKey, ChangeSetRecord.writeText(content))));
+            return withDraft(view, set.with(Status.OPEN, caller.name(), clock.instant()), change);
         });
+    }
+
+    private static void requireEditable(Caller caller, NamespaceName namespace, ItemChange change) {
+        caller.require(Role.EDITOR, change.item().place());
+        if (!change.item().namespace().equals(namespace)) {
+            throw new IllegalArgumentException(change.item() + " is not in namespace " + namespace);
+        }
+    }
+
+    /** Adds a draft in the name of who has changed the change set last. */
+    private ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
+        if (change instanceof ItemChange.Publish publish) {
+            publish.publication().requireAllowed(change.item(), new DocumentChecks(view));
+        }
+        SecretVault.Sealed sealed = sealed(view, change);
+        Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
+        List<DraftEntry> drafts = new ArrayList<>(set.drafts());
+        drafts.removeIf(known -> known.item().equals(draft.entry().item()));
+        drafts.add(draft.entry());
+        drafts.sort(Comparator.comparing(DraftEntry::item));
+        checkSize(drafts);
+        Key contentKey = ChangeSetKeys.draft(set.key(), draft.entry().item());
+        String content = draft.content();
+        return new ChangeSetUpdate(set.withDrafts(drafts), sealed.compares(),
+                List.of(content == null
+                        ? new DeleteKeys(contentKey)
+                        : new PutKey(contentKey, ChangeSetRecord.writeText(content))));
     }
 
     /** Returns the document of a change with its secrets encrypted, an empty one if it has none. */
@@ -222,7 +247,7 @@ public final class ChangeSets {
         });
     }
 
-    private Txn creation(ReadView view, ChangeSet set) {
+    private Txn creation(ReadView view, ChangeSet set, List<ChangeSetUpdate> drafts) {
         ChangeSetKey key = set.key();
         Key last = ChangeSetKeys.last(key.namespace());
         Optional<KeyValue> seen = view.find(last);
@@ -232,8 +257,14 @@ public final class ChangeSets {
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
         finishedBefore(view, key.namespace(), key.id() - KEPT + 1)
                 .ifPresent(old -> operations.add(new DeleteKeys(ChangeSetKeys.set(old))));
-        return new Txn(List.of(seen.map(found -> Compare.modifiedAt(last, found.modified()))
-                .orElseGet(() -> Compare.absent(last))), operations, List.of());
+        List<Compare> compares = new ArrayList<>();
+        compares.add(
+                seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));
+        for (ChangeSetUpdate draft : drafts) {
+            compares.addAll(draft.compares());
+            operations.addAll(draft.further());
+        }
+        return new Txn(compares, operations, List.of());
     }
 
     /** Returns the oldest finished change set below an id. At most {@link #MAX_OPEN} before it are not finished. */

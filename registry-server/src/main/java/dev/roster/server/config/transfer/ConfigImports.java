@@ -10,6 +10,8 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.changeset.ChangeSet.About;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretText;
@@ -38,6 +40,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings many items in at once: from an archive, or from another namespace. All changes are made by one transaction, at one
@@ -48,6 +51,7 @@ public final class ConfigImports {
 
     private final Store store;
     private final ConfigReleases releases;
+    private final ChangeSets changeSets;
     private final SecretVault vault;
     private final AuditStamp stamp;
     private final LargeTxn large;
@@ -57,15 +61,18 @@ public final class ConfigImports {
     /**
      * Makes the imports.
      *
+     * @param changeSets takes what is to be reviewed first
      * @param vault reads secrets that are copied
      * @param stamp makes what stores the entry of the audit log, by the transaction of the import
      * @param random names what is put before a transaction
      * @param meters told of every import
      */
-    public ConfigImports(Store store, ConfigReleases releases, SecretVault vault, AuditStamp stamp,
+    public ConfigImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
+            AuditStamp stamp,
             LongSupplier random, MeterRegistry meters) {
         this.store = store;
         this.releases = releases;
+        this.changeSets = changeSets;
         this.vault = vault;
         this.stamp = stamp;
         this.large = new LargeTxn(store, random, AREA);
@@ -82,7 +89,7 @@ public final class ConfigImports {
      * @param archive not to be changed meanwhile; see {@link ImportLimits}
      * @param progress told how far it has come
      * @throws ImportException why nothing was imported
-     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if the namespace asks for review
+     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if the namespace asks for review, and no change set is made
      * @throws InvalidArgumentException if the documents are too large together
      */
     public ImportReport run(Caller caller, NamespaceName to, byte[] archive, ImportOptions options, Progress progress) {
@@ -101,7 +108,7 @@ public final class ConfigImports {
      * @throws dev.roster.server.security.AccessException.ForbiddenException if an item has secrets, and the caller may not read those of
      *     {@code from}
      * @throws dev.roster.server.config.secret.SecretException if a secret cannot be decrypted
-     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if {@code to} asks for review
+     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if {@code to} asks for review, and no change set is made
      * @throws InvalidArgumentException if {@code from} is {@code to}, or the documents are too large together
      */
     public ImportReport copy(Caller caller, NamespaceName from, NamespaceName to, ImportOptions options,
@@ -152,7 +159,26 @@ public final class ConfigImports {
             throw new MalformedImportException(reports.of(seen, List.of(), view.revision().value()),
                     findings.malformed());
         }
-        return commit(caller, to, findings, options, reports, progress);
+        About about = options.changeSet();
+        return about == null
+                ? commit(caller, to, findings, options, reports, progress)
+                : draft(caller, about, seen, reports, view.revision().value());
+    }
+
+    /** Makes drafts of the changes. An item that changes meanwhile is noticed when they are published. */
+    private ImportReport draft(Caller caller, About about, ImportPlan plan, Reports reports, long revision) {
+        requireNoConflict(plan, reports, revision);
+        Long id = plan.changes().isEmpty()
+                ? null
+                : (Long) changeSets.create(caller, reports.to(), about, plan.changes()).key().id();
+        return reports.of(plan, List.of(), store.view().revision().value(), id);
+    }
+
+    private static void requireNoConflict(ImportPlan plan, Reports reports, long revision) {
+        long conflicts = plan.count(ImportedItem.Outcome.CONFLICT);
+        if (conflicts > 0) {
+            throw new ImportConflictException(reports.of(plan, List.of(), revision), conflicts);
+        }
     }
 
     private ImportReport commit(Caller caller, NamespaceName to, Findings findings, ImportOptions options,
@@ -165,10 +191,7 @@ public final class ConfigImports {
                 ImportPlan plan = plan(caller, view, to, findings, options);
                 plans.add(plan);
                 long revision = view.revision().value();
-                if (plan.count(ImportedItem.Outcome.CONFLICT) > 0) {
-                    throw new ImportConflictException(reports.of(plan, List.of(), revision),
-                            plan.count(ImportedItem.Outcome.CONFLICT));
-                }
+                requireNoConflict(plan, reports, revision);
                 if (plan.changes().isEmpty()) {
                     throw new NothingToDoException(revision);
                 }
@@ -219,10 +242,14 @@ public final class ConfigImports {
 
     private record Reports(NamespaceName to, ArchiveReader.Reading reading, boolean preview) {
         ImportReport of(ImportPlan plan, List<Published> made, long revision) {
+            return of(plan, made, revision, null);
+        }
+
+        ImportReport of(ImportPlan plan, List<Published> made, long revision, @Nullable Long changeSet) {
             List<ImportedItem> all = new ArrayList<>(plan.items(made));
             all.addAll(reading.findings().rest());
             return new ImportReport(to, reading.source(), reading.recognizedBy(), reading.outerFolder(), preview,
-                    revision, all);
+                    revision, all, changeSet);
         }
     }
 

@@ -17,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param preview whether nothing was done
  * @param revision the store revision of all changes; of what was looked at if there are none
  * @param items what becomes of each entry: items by name, then malformed and ignored entries in the order of the archive
+ * @param changeSet id of the change set that has the changes as drafts, null if none was made
  */
 public record ImportReport(NamespaceName namespace, ImportSource source, String recognizedBy,
-        @Nullable String outerFolder, boolean preview, long revision, List<ImportedItem> items) {
+        @Nullable String outerFolder, boolean preview, long revision, List<ImportedItem> items,
+        @Nullable Long changeSet) {
     public ImportReport {
         items = List.copyOf(items);
     }

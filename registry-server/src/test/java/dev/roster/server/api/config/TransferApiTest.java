@@ -1,5 +1,7 @@
 package dev.roster.server.api.config;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.Problem;
@@ -40,6 +42,36 @@ class TransferApiTest extends ServerTest {
     private HttpRequest.Builder bytes(String path, byte[] body) {
         return asAdmin(BASE + path).header("Content-Type", "application/octet-stream").method("POST",
                 BodyPublishers.ofByteArray(body));
+    }
+
+    @Test
+    void makesDraftsWithEncryptedSecretsWhereReviewIsRequired() {
+        send(json(asAdmin(BASE + "import-drafts/publish-rules"), "PUT", "{\"reviewRequired\":true}"));
+        byte[] archive = zip("cart.yml", "a: '{secret}first word'\n", "orders.yml", "a: '{secret}second word'\n");
+
+        assertThat(read(send(bytes("import-drafts/config-imports?changeSet=Moved", archive)), ConfigImportReport.class)
+                .changeSet()).isEqualTo(1);
+
+        assertThat(send(asAdmin(BASE + "import-drafts/configs/orders")).statusCode()).isEqualTo(404);
+        assertThat(send(asAdmin(BASE + "import-drafts/change-sets/1")).body()).contains("Moved", "cart", "orders");
+        assertThat(send(asAdmin(BASE + "import-drafts/change-sets/1/drafts/orders?secrets=cipher")).body())
+                .contains("{cipher}rs1.").doesNotContain("second word");
+    }
+
+    @Test
+    void makesNoChangeSetOfWhatItCannotHoldOrChangesNothing() {
+        String path = "import-no-drafts/config-imports?changeSet=Moved";
+        send(bytes("import-no-drafts/config-imports", zip("orders.yml", "a: 1\n")));
+        byte[] other = zip("orders.yml", "a: 2\n");
+        byte[] many = zip(IntStream.rangeClosed(0, 200).boxed().flatMap(i -> Stream.of("item" + i + ".yml", "a: 1\n"))
+                .toArray(String[]::new));
+
+        assertThat(send(bytes(path, other)).statusCode()).isEqualTo(409);
+        assertThat(send(bytes(path + "&conflict=overwrite", other)).statusCode()).isEqualTo(400);
+        assertThat(send(bytes(path + "&conflict=skip", other)).statusCode()).isEqualTo(200);
+        assertThat(send(bytes(path + "&conflict=new_version&preview=true", other)).statusCode()).isEqualTo(200);
+        assertThat(send(bytes(path, many)).body()).contains("at most 200 items in a change set");
+        assertThat(send(asAdmin(BASE + "import-no-drafts/change-sets/1")).statusCode()).isEqualTo(404);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
@@ -48,7 +49,8 @@ abstract class ImportFixture {
     final ConfigExports exports = new ConfigExports(local.store);
 
     final ConfigImports imports(Store store, ConfigReleases over) {
-        return new ConfigImports(store, over, vault, audit, new SplittableRandom(1)::nextLong, meters);
+        return new ConfigImports(store, over, new ChangeSets(store, local.clock, vault), vault, audit,
+                new SplittableRandom(1)::nextLong, meters);
     }
 
     @AfterEach
