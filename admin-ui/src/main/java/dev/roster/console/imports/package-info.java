@@ -1,5 +1,5 @@
 /**
- * Archives of configuration that are uploaded: previewed, or imported.
+ * Many items at once: imports of archives, copies of other namespaces, and exports.
  *
  * What an archive is and what becomes of it decides the server; what it took each entry for is shown as it says it. Must not know:
  * services, access.

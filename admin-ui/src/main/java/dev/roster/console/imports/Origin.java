@@ -1,0 +1,95 @@
+package dev.roster.console.imports;
+
+import dev.roster.api.config.ConfigCopyRequest;
+import dev.roster.api.config.ConfigCopyRequest.Conflict;
+import dev.roster.client.ApiCall;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Where items are brought from. */
+sealed interface Origin {
+    /** What people call it. */
+    String name();
+
+    /** The part of the keys of its texts: {@code import} or {@code copy}. */
+    String verb();
+
+    /** The parameters that name it on the next page. */
+    Map<String, String> parameters();
+
+    ApiCall call(String ns, Terms terms);
+
+    /** The parameters as the beginning of a query, to which more can be appended. */
+    default String query() {
+        return parameters().entrySet().stream()
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", "?", "&"));
+    }
+
+    /**
+     * What is to be done with the items.
+     *
+     * @param changeSet title of the change set to make, null to publish
+     */
+    record Terms(boolean preview, Conflict conflict, boolean skipMalformed, @Nullable String comment,
+            @Nullable String changeSet) {
+        static final Terms PREVIEW = new Terms(true, Conflict.FAIL, false, null, null);
+    }
+
+    /** A file that was uploaded. */
+    record Archive(String id, Upload upload, ImportForm form) implements Origin {
+        @Override
+        public String name() {
+            return upload.name();
+        }
+
+        @Override
+        public String verb() {
+            return "import";
+        }
+
+        @Override
+        public Map<String, String> parameters() {
+            Map<String, String> parameters = new TreeMap<>(form.values());
+            parameters.put("archive", id);
+            return parameters;
+        }
+
+        @Override
+        public ApiCall call(String ns, Terms terms) {
+            ApiCall call = ApiCall.post("/namespaces/{namespace}/config-imports", ns).query("preview", terms.preview())
+                    .query("conflict", terms.conflict().name().toLowerCase(Locale.ROOT))
+                    .query("skipMalformed", terms.skipMalformed()).query("comment", terms.comment())
+                    .query("changeSet", terms.changeSet());
+            for (Map.Entry<String, String> field : form.values().entrySet()) {
+                call = call.query(field.getKey(), field.getValue());
+            }
+            return call.body(upload.file());
+        }
+    }
+
+    /** Another namespace. */
+    record Namespace(String name) implements Origin {
+        @Override
+        public String verb() {
+            return "copy";
+        }
+
+        @Override
+        public Map<String, String> parameters() {
+            return Map.of("copy", name);
+        }
+
+        @Override
+        public ApiCall call(String ns, Terms terms) {
+            return ApiCall.post("/namespaces/{namespace}/config-copies", ns)
+                    .body(new ConfigCopyRequest(name, terms.conflict(), terms.preview(), terms.comment(),
+                            terms.changeSet()));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.roster.console.imports;
+
+import dev.roster.api.config.ConfigImportItem;
+import dev.roster.api.config.ConfigImportItem.Outcome;
+import dev.roster.api.config.ConfigImportReport;
+import dev.roster.console.layout.Slice;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What would become of each entry while nothing is decided about items that differ. */
+record Preview(ConfigImportReport report) {
+    private static final int ROWS = 100;
+
+    /** What a change set holds. */
+    private static final int MAX_DRAFTS = 200;
+
+    /** What needs a decision first. */
+    private static final List<Outcome> ORDER = List.of(Outcome.MALFORMED, Outcome.CONFLICT, Outcome.CREATED,
+            Outcome.UNCHANGED, Outcome.IGNORED);
+
+    /** How many items change at most. */
+    public int changes() {
+        return report.created() + report.conflicting();
+    }
+
+    public int decisions() {
+        return Integer.signum(report.malformed()) + Integer.signum(report.conflicting());
+    }
+
+    public boolean fitsChangeSet() {
+        return changes() <= MAX_DRAFTS;
+    }
+
+    /** Whether it does once the items that differ are left out. */
+    public boolean newFitChangeSet() {
+        return report.created() <= MAX_DRAFTS;
+    }
+
+    /** Changes when another item, or another version of one, would be replaced. */
+    public String fingerprint() {
+        return UUID.nameUUIDFromBytes(
+                report.items().stream().map(item -> item.name() + " " + item.outcome() + " " + item.version())
+                        .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    public Map<Outcome, Long> counts() {
+        return report.items().stream().collect(Collectors.groupingBy(ConfigImportItem::outcome,
+                () -> new TreeMap<>(Comparator.comparingInt(ORDER::indexOf)), Collectors.counting()));
+    }
+
+    public String shape(Outcome outcome) {
+        return switch (outcome) {
+            case MALFORMED -> "down";
+            case CONFLICT -> "warning";
+            case CREATED, CHANGED -> "starting";
+            case UNCHANGED -> "up";
+            case SKIPPED, IGNORED -> "out";
+        };
+    }
+
+    /** The entries with an outcome, all if it is null. */
+    Slice<ConfigImportItem> rows(@Nullable Outcome outcome, int from) {
+        return Slice.of(report.items().stream().filter(item -> outcome == null || item.outcome() == outcome)
+                .sorted(Comparator.comparingInt(item -> ORDER.indexOf(item.outcome()))).toList(), from, ROWS);
+    }
+}

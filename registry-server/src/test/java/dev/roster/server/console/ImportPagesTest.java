@@ -1,0 +1,150 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ImportPagesTest extends ChangesTest {
+    @BeforeEach
+    void publishOne() {
+        publish("orders", "a: 1\n");
+        signInAsAdmin();
+    }
+
+    @Test
+    void importsWhatItHasPreviewedWithoutASecondUpload() throws IOException {
+        upload(zip(Map.of("export/DEFAULT_GROUP/orders.yaml", "a: 2\n", "export/DEFAULT_GROUP/cart.yaml", "a: café\n",
+                "export/DEFAULT_GROUP/mail.yaml", "a:\n\tb: 1\n", "export/.DS_Store", "")));
+        assertThat(shown("#recognized")).contains("Taken for: Nacos. Known by:",
+                "The folder “export” around everything");
+        browser.click("Cannot be read 2");
+        assertThat(browser.rows("#entries")).hasSize(2);
+
+        push("Preview again", Map.of("encoding", "windows-1252"));
+        assertThat(browser.page().select("#encoding").val()).isEqualTo("windows-1252");
+        assertThat(browser.rows("#entries")).extracting(row -> row.get(2)).containsExactly("Cannot be read",
+                "Exists, differs", "New", "Left out");
+        assertThat(shown("#entries")).contains("line 2:", "YAML windows-1252", "data id cart.yaml");
+        assertThat(stored("/configs/orders")).contains("a: 1");
+        String preview = browser.location();
+        push("Import up to 2 items", Map.of("skipMalformed", "true"));
+
+        assertThat(browser.notice()).isEqualTo("Published: 1 new item, 1 with a next version. Left out: 1.");
+        assertThat(stored("/configs/cart")).contains("café");
+        browser.open(preview);
+        assertThat(browser.notice()).startsWith("The file is no longer here");
+    }
+
+    @Test
+    void replacesNoVersionThatThePreviewDidNotShow() throws IOException {
+        upload(zip(Map.of("orders.yml", "a: 2\n")));
+        change("PUT", "/configs/orders", 1, "{'format':'yaml','content':'a: 3'}");
+        push("Import up to 1 item", Map.of("comment", "moved"));
+
+        assertThat(browser.status()).isEqualTo(409);
+        assertThat(browser.page().select("#comment").val()).isEqualTo("moved");
+        assertThat(stored("/configs/orders")).contains("a: 3");
+    }
+
+    @Test
+    void makesAChangeSetWhereReviewIsRequired() throws IOException {
+        requireApprovals(1);
+        signInAsEditorOf("orders");
+        upload(zip(Map.of("orders.yml", "a: 2\n")));
+        assertThat(offered()).noneMatch(button -> button.startsWith("Import"));
+        push("Make a change set");
+
+        assertThat(shown(".diff ins")).isEqualTo("a: 2");
+        assertThat(offered()).contains("Ask for review");
+    }
+
+    @Test
+    void saysWhatToDoWithMoreThanAChangeSetHolds() throws IOException {
+        requireApprovals(1);
+        upload(zip(IntStream.rangeClosed(0, 200).boxed()
+                .collect(Collectors.toMap(i -> "item" + i + ".yml", _ -> "a: 1\n"))));
+        browser.click("Next page");
+
+        assertThat(shown(".pager")).startsWith("101 to 200 of 201");
+        assertThat(shown(".band")).contains("Import the files in parts");
+        assertThat(offered()).doesNotContain("Make a change set");
+    }
+
+    @Test
+    void copiesAnotherNamespaceAtOnceOrForReview() {
+        String source = namespace;
+        namespace = "copy-of-" + source;
+        open("/imports");
+        push("Preview the copy", Map.of("copy", source));
+        push("Copy 1 item");
+        assertThat(stored("/configs/orders")).contains("a: 1");
+
+        namespace = "reviewed-" + source;
+        requireApprovals(1);
+        open("/imports/preview?copy=" + source);
+        push("Make a change set");
+        assertThat(shown("h1")).isEqualTo("From " + source + " 1");
+    }
+
+    @Test
+    void saysWhyAFileIsNotTaken() {
+        upload(new byte[0]);
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(shown(".notice")).isEqualTo("Choose a file.");
+
+        upload(new byte[]{0x1f, (byte) 0x8b, 8, 0});
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(shown(".notice")).contains("gzip");
+
+        upload(new byte[8 * 1024 * 1024]);
+        assertThat(browser.status()).isEqualTo(413);
+        assertThat(shown(".notice")).contains("bin/roster config import");
+    }
+
+    @Test
+    void takesNoFileWithoutTheTokenOfThePage() {
+        open("/imports");
+        browser.page().select("form[enctype]").attr("action", browser.location());
+        browser.upload(browser.button("Preview the import"), Map.of(), "archive", new byte[1]);
+
+        assertThat(browser.status()).isEqualTo(403);
+    }
+
+    @Test
+    void letsReadersOnlyExport() {
+        signInAs("reader");
+        open("/imports");
+        assertThat(offered()).containsExactly("Download " + namespace + ".zip");
+        browser.click("Download " + namespace + ".zip");
+        assertThat(browser.header("Content-Disposition")).contains("attachment", namespace + ".zip");
+        assertThat(browser.body()).startsWith("PK").contains("orders.y");
+
+        open("/imports/preview?copy=default");
+        assertThat(browser.status()).isEqualTo(403);
+    }
+
+    private void upload(byte[] file) {
+        open("/imports");
+        browser.upload(browser.button("Preview the import"), Map.of(), "archive", file);
+    }
+
+    private static byte[] zip(Map<String, String> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(StandardCharsets.ISO_8859_1));
+            }
+        }
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RulesPagesTest extends ChangesTest {
+    @Test
+    void asksForReviewAfterShowingWhatChanges() {
+        publish("orders", "a: 1\n");
+        signInAsAdmin().open("/console/namespaces?q=" + namespace);
+        assertThat(browser.rows("#namespaces")).contains(List.of(namespace, "Admin", "No review needed"));
+        open("/rules");
+        push("Change the review…", Map.of("required", "true", "approvals", "2"));
+        assertThat(shown(".question")).contains("Now Editors may publish without review.",
+                "Afterwards Every change needs 2 approvals.");
+        assertThat(stored("/publish-rules")).contains("\"reviewRequired\":false");
+
+        push("Change the review");
+
+        assertThat(shown(".verdict")).isEqualTo("Every change needs 2 approvals.");
+    }
+
+    @Test
+    void overwritesNoRulesThatWereSetMeanwhile() {
+        signInAsAdmin();
+        open("/rules?change=REVIEW&required=true&approvals=1");
+        requireApprovals(3);
+
+        push("Change the review");
+
+        assertThat(shown(".question")).contains("Now Every change needs 3 approvals.",
+                "Afterwards Every change needs 1 approval.");
+        push("Change the review");
+        assertThat(stored("/publish-rules")).contains("\"approvals\":1");
+    }
+
+    @Test
+    void limitsTheHistoryAndKeepsWhatWasTyped() {
+        signInAsAdmin();
+        open("/rules");
+        push("Change what is kept…", Map.of("versions", "1", "days", "30"));
+        push("Change what is kept");
+        assertThat(browser.status()).isEqualTo(400);
+
+        push("Change what is kept…", Map.of("versions", "20"));
+        push("Change what is kept");
+
+        assertThat(shown("#history > p")).isEqualTo("Each item keeps its last 20 versions, for 30 days.");
+    }
+
+    @Test
+    void rotatesKeys() {
+        publish("db", "password: '{secret}first-word'\n");
+        signInAsAdmin();
+        open("/rules");
+        browser.click("Rotate the data key…");
+        push("Rotate the data key");
+        assertThat(browser.rows("#keys table")).extracting(row -> row.get(1)).containsExactly("Encrypts",
+                "Only decrypts");
+
+        browser.click("Rotate the master key…");
+        push("Rotate the master key");
+
+        assertThat(browser.notice())
+                .startsWith("Master key " + browser.rows("#keys table").getFirst().getLast() + " wraps all");
+    }
+
+    @Test
+    void isOnlyReadByOthersThanAdmins() {
+        requireApprovals(2);
+        signInAsEditorOf("orders");
+        browser.open("/console/namespaces");
+        assertThat(browser.rows("#namespaces"))
+                .containsExactly(List.of(namespace, "On some things", "2 approvals needed"));
+        open("/rules?change=DATA_KEY");
+
+        assertThat(shown("h2")).isEqualTo("Review History");
+        assertThat(offered()).isEmpty();
+    }
+}
