@@ -82,7 +82,7 @@ class ChangeSetController {
                 : ApiCall.post(SET + "/actions", ns, id).body(request(step, item, typed));
         try {
             api.tell(call.replacing(number));
-            Flash.done(redirect, "set.done." + step, item);
+            Flash.done(redirect, "set." + step + ".done", item);
             return "redirect:/console/ns/{ns}/changes/{id}";
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);

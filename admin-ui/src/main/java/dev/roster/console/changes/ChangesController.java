@@ -1,12 +1,11 @@
 package dev.roster.console.changes;
 
 import dev.roster.api.Page;
-import dev.roster.api.config.AdoptionOverview;
-import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSet.Status;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.api.overview.Overview;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -17,7 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,6 +32,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/ns/{ns}/changes")
 class ChangesController {
     private static final int ROWS = 100;
+    private static final int NAMES = 3;
 
     /** The largest page of the API. A namespace keeps 1,200 change sets at most, so two pages hold all. */
     private static final int MAX_PAGE = 1000;
@@ -39,8 +40,17 @@ class ChangesController {
     private static final List<Status> UNDER_WAY = List.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED,
             Status.SCHEDULED, Status.OPEN);
 
-    /** A change set with the shape that stands for its status. */
+    /** A change set in the list. */
     record Row(ChangeSetSummary set) {
+        /** The first of its items. */
+        public String names() {
+            return items(set).stream().limit(NAMES).collect(Collectors.joining(", "));
+        }
+
+        public int unnamed() {
+            return Math.max(0, items(set).size() - NAMES);
+        }
+
         public String shape() {
             return switch (set.status()) {
                 case IN_REVIEW, APPROVED -> "waiting";
@@ -60,11 +70,13 @@ class ChangesController {
         List<ChangeSetSummary> all = sets(ns, api);
         String wanted = q.strip().toLowerCase(Locale.ROOT);
         List<ChangeSetSummary> found = all.stream()
-                .filter(set -> (set.id() + " " + set.title() + " " + set.author()).toLowerCase(Locale.ROOT)
+                .filter(set -> (set.id() + " " + set.title() + " " + set.author() + " " + String.join(" ", items(set)))
+                        .toLowerCase(Locale.ROOT)
                         .contains(wanted))
                 .toList();
         List<ChangeSetSummary> underWay = found.stream().filter(set -> UNDER_WAY.contains(set.status()))
-                .sorted(Comparator.comparingInt(set -> UNDER_WAY.indexOf(set.status()))).toList();
+                .sorted(Comparator.comparingInt(set -> set.failure() != null ? -1 : UNDER_WAY.indexOf(set.status())))
+                .toList();
         List<ChangeSetSummary> finished = found.stream().filter(set -> !UNDER_WAY.contains(set.status())).toList();
         boolean past = show.equals("finished");
         model.addAttribute("rows", Slice.of((past ? finished : underWay).stream().map(Row::new).toList(), from, ROWS));
@@ -72,8 +84,12 @@ class ChangesController {
         model.addAttribute("underWay", underWay.size()).addAttribute("finished", finished.size());
         model.addAttribute("inReview", all.stream().filter(set -> set.status() == Status.IN_REVIEW).count());
         model.addAttribute("approved", all.stream().filter(set -> set.status() == Status.APPROVED).count());
-        model.addAttribute("releases", Slice.of(withGrayRelease(ns, api), 0, ROWS));
-        model.addAttribute("unreviewed", EmergencyController.waiting(ns, api).size());
+        model.addAttribute("failed", all.stream().filter(set -> set.failure() != null).count());
+        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", ROWS),
+                Overview.class);
+        model.addAttribute("releases", new Slice<>(overview.grayReleases().stream().map(ReleaseView::new).toList(), 0,
+                overview.counts().grayReleases()));
+        model.addAttribute("unreviewed", overview.counts().emergencies());
         model.addAttribute("rules", Progress.rules(ns, api));
         return "console/changes/list";
     }
@@ -93,6 +109,10 @@ class ChangesController {
         }
     }
 
+    private static List<String> items(ChangeSetSummary set) {
+        return Objects.requireNonNullElse(set.items(), List.of());
+    }
+
     private static List<ChangeSetSummary> sets(String ns, Api api) {
         List<ChangeSetSummary> sets = new ArrayList<>();
         String cursor = null;
@@ -103,12 +123,5 @@ class ChangesController {
             cursor = page.nextCursor();
         } while (cursor != null);
         return sets;
-    }
-
-    private static List<AdoptionSummary> withGrayRelease(String ns, Api api) {
-        return Stream.of("failed", "changing")
-                .flatMap(status -> api.ask(ApiCall.get("/namespaces/{namespace}/config-adoption", ns)
-                        .query("status", status).query("limit", MAX_PAGE), AdoptionOverview.class).items().stream())
-                .filter(item -> item.grayVersion() != null).toList();
     }
 }

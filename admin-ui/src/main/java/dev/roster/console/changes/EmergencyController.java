@@ -23,7 +23,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class EmergencyController {
     private static final int CARDS = 50;
 
-    static List<EmergencyPublication> waiting(String ns, Api api) {
+    private static List<EmergencyPublication> waiting(String ns, Api api) {
         return api.list(ApiCall.get("/namespaces/{namespace}/emergency-publications", ns), EmergencyPublication.class)
                 .items();
     }

@@ -126,7 +126,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     public boolean schedules() {
-        return publishesSome();
+        return (publishesSome() || (edits && is(Status.IN_REVIEW))) && stale() == 0;
     }
 
     /** Whether the user can take a step that is asked about first; {@code item} is empty unless the step is about a draft. */

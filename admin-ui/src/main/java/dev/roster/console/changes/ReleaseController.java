@@ -76,7 +76,7 @@ class ReleaseController {
                     : number;
             api.tell(ApiCall.post(RELEASE + "/actions", ns, item, version).replacing(seen)
                     .body(new GrayActionRequest(action, Forms.textOrNull(comment))));
-            Flash.done(redirect, "release.done." + step);
+            Flash.done(redirect, "release." + step + ".done");
             return "redirect:/console/ns/{ns}/releases/{item}/{version}";
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);

@@ -146,6 +146,20 @@ class ChangeSetPagesTest extends ChangesTest {
     }
 
     @Test
+    void keepsItsTimeWhileItIsInReview() {
+        requireApprovals(1);
+        act("request_review");
+        signInAs("editor");
+        open("/changes/1");
+        push("Schedule 1 item", Map.of("at", LocalDate.now(ZoneOffset.UTC).plusDays(30) + "T06:00"));
+        assertThat(shown("#when")).contains("if it is approved by then");
+
+        push("Approve 1 item");
+
+        assertThat(shown(".verdict")).startsWith("It is published by itself at");
+    }
+
+    @Test
     void waitsAfterAnEmergencyUntilSomebodyElseHasLookedAtIt() {
         requireApprovals(2);
         signInAsAdmin();

@@ -1,0 +1,126 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSetActionRequest;
+import dev.roster.api.config.ChangeSetRequest;
+import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.DraftRequest;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Replaces a value in many items: shows where, and makes the drafts of one change set. Publishes nothing. */
+@Controller
+@RequestMapping("/console/ns/{ns}/replace")
+class ReplaceController {
+    private static final String SETS = "/namespaces/{namespace}/change-sets";
+
+    /** An item and the version of it that the preview showed. */
+    private static final Pattern CHOSEN = Pattern.compile("([A-Za-z0-9][\\w.-]*)@(\\d{1,18})");
+
+    /**
+     * What is asked for.
+     *
+     * @param with null until the user has said it; may be empty
+     * @param after the item behind which to look, null to begin
+     */
+    record Wish(@Nullable String value, @Nullable String with, @Nullable Boolean inside, @Nullable String after) {
+        Replacement replacement() {
+            String old = Objects.requireNonNullElse(value, "");
+            return new Replacement(old, Objects.requireNonNullElse(with, old), Boolean.TRUE.equals(inside));
+        }
+    }
+
+    @GetMapping
+    String preview(@PathVariable String ns, Wish wish, Rights rights, Api api, Model model) {
+        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        Replacement replacement = wish.replacement();
+        model.addAttribute("changing", !replacement.with().equals(replacement.value()));
+        if (replacement.valid()) {
+            model.addAttribute("found",
+                    Occurrences.find(ns, replacement, Objects.requireNonNullElse(wish.after(), ""), rights, api));
+        }
+        return "console/changes/replace";
+    }
+
+    @PostMapping
+    String draft(@PathVariable String ns, Wish wish, @RequestParam(name = "item", defaultValue = "") List<String> items,
+            @RequestParam(defaultValue = "") String title, Rights rights, Api api, Model model,
+            HttpServletResponse response, RedirectAttributes redirect) {
+        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        try {
+            Map<String, DraftRequest> drafts = drafts(ns, wish.replacement(), items, api);
+            if (!drafts.isEmpty()) {
+                redirect.addAttribute("id", save(ns, title.strip(), drafts, api, model));
+                Flash.done(redirect, "set.drafted.done", drafts.size());
+                return "redirect:/console/ns/{ns}/changes/{id}";
+            }
+            response.setStatus(HttpStatus.BAD_REQUEST.value());
+            model.addAttribute("flaw", items.isEmpty() ? "replace.none-chosen" : "replace.too-much");
+        } catch (RefusedException e) {
+            Forms.showRefusal(e, model, response);
+        }
+        model.addAttribute("chosen", items).addAttribute("typedTitle", title);
+        return preview(ns, wish, rights, api, model);
+    }
+
+    /** None if they are more than a change set holds. An item that has changed since the preview gets a draft that says so. */
+    private static Map<String, DraftRequest> drafts(String ns, Replacement replacement, List<String> items, Api api) {
+        if (!replacement.valid() || items.size() > Occurrences.MAX_ITEMS) {
+            return Map.of();
+        }
+        Map<String, DraftRequest> drafts = new TreeMap<>();
+        long bytes = 0;
+        for (Matcher chosen : items.stream().map(CHOSEN::matcher).filter(Matcher::matches).toList()) {
+            ConfigItem item = api.ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", ns,
+                    chosen.group(1), chosen.group(2)).query("secrets", "cipher"), ConfigItem.class);
+            bytes += Math.max(item.content().length(), replacement.bytesAfter(item.content()));
+            if (bytes > Occurrences.MAX_BYTES) {
+                return Map.of();
+            }
+            drafts.put(item.name(), new DraftRequest(ConfigChangeRequest.Action.PUBLISH, item.version(), item.format(),
+                    replacement.apply(item.content()), null, null));
+        }
+        return drafts;
+    }
+
+    /** Abandons the change set if a draft is refused: somebody might take a part for the whole. */
+    private static long save(String ns, String title, Map<String, DraftRequest> drafts, Api api, Model model) {
+        ChangeSet set = api.ask(ApiCall.post(SETS, ns).body(new ChangeSetRequest(title, null)), ChangeSet.class);
+        for (Map.Entry<String, DraftRequest> draft : drafts.entrySet()) {
+            try {
+                set = api.ask(ApiCall.put(SETS + "/{id}/drafts/{item}", ns, set.id(), draft.getKey())
+                        .replacing(set.number()).body(draft.getValue()), ChangeSet.class);
+            } catch (RefusedException e) {
+                model.addAttribute("refusedItem", draft.getKey());
+                api.tell(ApiCall.post(SETS + "/{id}/actions", ns, set.id()).replacing(set.number())
+                        .body(new ChangeSetActionRequest(ChangeSetActionRequest.Action.ABANDON, null, null, null)));
+                throw e;
+            }
+        }
+        return set.id();
+    }
+}
