@@ -1,5 +1,6 @@
 package dev.roster.server.config.format;
 
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -7,9 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
@@ -26,11 +25,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Reads a YAML document twice. The first pass looks at its shape: a mapping at the top, plain keys, no anchor within
+ * Parses a YAML document, and goes through it twice. The first pass looks at its shape: a mapping at the top, plain keys, no anchor within
  * itself, and no more nodes than {@link #MAX_NODES} once every alias is replaced by what it stands for, which is what a
  * Spring application does. The second pass makes its values, with standard tags only and no key twice.
  */
@@ -77,15 +75,15 @@ final class YamlCheck {
     private static Optional<DocumentFlaw> shapeAndValues(String content) {
         LoaderOptions options = options();
         TracingConstructor constructor = new TracingConstructor(options);
-        DumperOptions unused = new DumperOptions();
-        Yaml yaml = new Yaml(constructor, new Representer(unused), unused, options);
         try {
             Composer composer = new Composer(
                     new BoundedEvents(new ParserImpl(new StreamReader(content), options)), new Resolver(), options);
+            List<Node> documents = new ArrayList<>();
             while (composer.checkNode()) {
-                new Shape().checkTop(composer.getNode());
+                documents.add(composer.getNode());
+                new Shape().checkTop(documents.getLast());
             }
-            yaml.loadAll(content).forEach(value -> {});
+            documents.forEach(constructor::makeValues);
             return Optional.empty();
         } catch (ShapeException e) {
             return flaw(content, e.where, e.problem);
@@ -281,6 +279,11 @@ final class YamlCheck {
 
         TracingConstructor(LoaderOptions options) {
             super(options);
+            setAllowDuplicateKeys(options.isAllowDuplicateKeys());
+        }
+
+        void makeValues(Node document) {
+            constructDocument(document);
         }
 
         @Override
