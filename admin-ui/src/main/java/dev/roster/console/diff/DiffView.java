@@ -5,23 +5,20 @@ package dev.roster.console.diff;
  *
  * @param added how many lines were added
  * @param removed how many lines were removed
+ * @param lines how many differ
  * @param split whether the sides stand beside each other
  * @param shown the rows
  */
-public record DiffView(int added, int removed, boolean split, LineDiff.Shown shown) {
+public record DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown) {
     /** Compares two documents; one that does not exist is empty. */
     public static DiffView between(String before, String after, boolean split) {
         LineDiff diff = LineDiff.between(before, after);
-        return new DiffView(diff.added(), diff.removed(), split, split ? diff.sideBySide() : diff.unified());
+        return new DiffView(diff.added(), diff.removed(), diff.lines(), split,
+                split ? diff.sideBySide() : diff.unified());
     }
 
     /** Whether the documents are equal. */
     public boolean empty() {
         return added == 0 && removed == 0;
-    }
-
-    /** How many lines differ, if a line that replaces another one counts once. */
-    public int lines() {
-        return Math.max(added, removed);
     }
 }

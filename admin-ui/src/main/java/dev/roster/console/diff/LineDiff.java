@@ -44,6 +44,11 @@ public final class LineDiff {
         return changes.stream().mapToInt(Change::removed).sum();
     }
 
+    /** How many lines differ, if a line that replaces another one counts once. */
+    int lines() {
+        return changes.stream().mapToInt(change -> Math.max(change.added(), change.removed())).sum();
+    }
+
     /** The rows of a table with one column of text: removed lines above the added ones. */
     public Shown unified() {
         return shown(false);

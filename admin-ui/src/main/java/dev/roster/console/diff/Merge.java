@@ -51,6 +51,9 @@ public record Merge(String text, int conflicts) {
 
     /** Returns the number of the first line that marks a conflict, from 1; 0 if there is none. */
     public static int firstMark(String text) {
+        if (MARKS.stream().noneMatch(text::contains)) {
+            return 0;
+        }
         return text.lines().map(MARKS::contains).toList().indexOf(true) + 1;
     }
 
