@@ -74,10 +74,12 @@ final class EditorPage {
         }
         Preview preview = Preview.of(item, form, situation, split);
         with(preview.flaw());
-        boolean ready = preview.publishable() && !preview.unchanged();
+        // Publishing finds more than a check does: secrets at the wrong place.
+        boolean broken = flaw != null && flaw.field().equals("content");
+        boolean ready = preview.publishable() && !preview.unchanged() && !broken;
         return page.addObject("form", form.onto(situation.version())).addObject("preview", preview)
                 .addObject("ready", ready).addObject("compared", ready ? form.fingerprint(situation) : "")
-                .addObject("verdict", verdict(situation, preview));
+                .addObject("verdict", verdict(situation, preview.unchanged(), ready));
     }
 
     private void show(Situation situation) {
@@ -93,11 +95,11 @@ final class EditorPage {
         return page.addObject("behind", what).addObject("verdict", "editor.verdict.behind");
     }
 
-    private static String verdict(Situation situation, Preview preview) {
-        if (preview.unchanged()) {
+    private static String verdict(Situation situation, boolean unchanged, boolean ready) {
+        if (unchanged) {
             return "editor.verdict.same";
         }
-        if (!preview.publishable()) {
+        if (!ready) {
             return "editor.verdict.refused";
         }
         if (situation.isOpen(Way.PUBLISH, Action.PUBLISH)) {

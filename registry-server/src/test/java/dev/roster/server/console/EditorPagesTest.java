@@ -36,6 +36,15 @@ class EditorPagesTest extends EditingTest {
     }
 
     @Test
+    void namesThePropertiesThatChange() {
+        edit("b: 2\nc: 3\n");
+        assertThat(text("#effect dl")).isEqualTo("a 1 → not set b 1 → 2 c not set → 3");
+
+        edit("# a comment\n" + FIRST);
+        assertThat(text("#effect")).contains("No property changes.");
+    }
+
+    @Test
     void publishesNoTextThatWasNotCompared() {
         edit(MINE);
 
@@ -72,6 +81,16 @@ class EditorPagesTest extends EditingTest {
                 "b: <i>␍");
         press("go-PUBLISH");
         assertThat(current().content()).isEqualTo("a: 1\r\nb: <i>\r\n");
+    }
+
+    @Test
+    void showsMarkupAndExpressionsAsText() {
+        String line = "c: x <b th:text=\"${7*7}\">[[${7*7}]]</b> &amp;";
+
+        edit("b: 1\n" + line + "\n");
+
+        assertThat(text("ins")).isEqualTo(line);
+        assertThat(text("#verdict")).startsWith("2 lines differ");
     }
 
     @Test
@@ -124,6 +143,20 @@ class EditorPagesTest extends EditingTest {
         assertThat(browser.body()).contains("1 secret, stored encrypted").doesNotContain("hunter2");
         press("go-PUBLISH");
         assertThat(current().version()).isEqualTo(3);
+    }
+
+    @Test
+    void leavesNoOpenChangeSetWhenASecretIsRefusedAtItsNewPlace() {
+        publishMeanwhile("password: \"{secret}hunter2\"\n");
+        open("/editor?item=orders");
+
+        press("check", Map.of("content", content().replace("password", "token")));
+        go("DRAFT");
+
+        assertThat(text("#into")).isEmpty();
+        assertThat(content()).startsWith("token:");
+        assertThat(text("#content-error")).startsWith("Line 1");
+        assertThat(text("#go")).isEmpty();
     }
 
     @Test
