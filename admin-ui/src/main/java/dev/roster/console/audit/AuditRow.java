@@ -53,6 +53,11 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
                 !entry.outcome().equals("done"), details(entry));
     }
 
+    /** Whether it failed in a way that leaves open whether it was done. */
+    public boolean unknown() {
+        return entry.outcome().equals("outcome-unknown") || entry.outcome().equals("internal-error");
+    }
+
     /** What became of what. Entries about instances have it in their target. */
     static List<AuditRecordChange> changes(AuditRecord entry) {
         String before = entry.target().get("before");
