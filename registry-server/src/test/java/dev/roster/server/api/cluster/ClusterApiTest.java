@@ -2,16 +2,23 @@ package dev.roster.server.api.cluster;
 
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.server.web.ProblemException;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Arrays;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.mock.web.MockHttpServletResponse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.LeaseStatus;
 import dev.roster.server.ServerTest;
+import jakarta.servlet.ServletOutputStream;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 
@@ -121,6 +128,19 @@ class ClusterApiTest extends ServerTest {
 
         assertThat(problem(inspect(Arrays.copyOf(whole, whole.length - 1))).detail()).contains("cut short");
         assertThat(problem(inspect(new byte[3 << 20])).detail()).contains("is not a backup");
+    }
+
+    @Test
+    void doesNotCallABackupDoneThatItsCallerHasNotTaken(@Autowired BackupController controller) {
+        HttpServletResponse hungUp = new HttpServletResponseWrapper(new MockHttpServletResponse()) {
+            @Override
+            public ServletOutputStream getOutputStream() throws IOException {
+                throw new IOException("Broken pipe");
+            }
+        };
+
+        assertThatThrownBy(() -> controller.backup(hungUp)).isInstanceOf(ProblemException.class)
+                .hasMessageContaining("not taken the whole backup");
     }
 
     private byte[] backup() throws IOException, InterruptedException {
