@@ -11,13 +11,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** What the views of one client share: connections, threads, the stream and the kept instances. Owns and ends its threads. */
 final class ClientRuntime {
@@ -37,6 +40,9 @@ final class ClientRuntime {
     private final Set<SessionKeeper> sessionKeepers = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
     private final Pause pause;
+    private final RenewedCredentials credentials;
+    private final TokenKeeper tokenKeeper;
+    private @Nullable Future<?> tokenChecks;
     private volatile boolean closed;
 
     ClientRuntime(RosterClientBuilder settings) {
@@ -56,7 +62,12 @@ final class ClientRuntime {
         Transport transport = new Transport(http == null ? newHttpClient(settings) : http, settings.requestTimeout,
                 floor);
         requests = new Requests(transport, addresses, floor, clock, random, settings.pause);
-        stream = new WatchStream(settings, transport, addresses, floor, scheduler, new Dispatcher(listeners), lastGood,
+        credentials = new RenewedCredentials(settings.credentials);
+        tokenKeeper = new TokenKeeper(
+                new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO), credentials,
+                clock, lastGood::reseal);
+        stream = new WatchStream(settings, credentials, transport, addresses, floor, scheduler,
+                new Dispatcher(listeners), lastGood,
                 () -> reporters.forEach(ConfigReporter::moved));
     }
 
@@ -70,6 +81,21 @@ final class ClientRuntime {
 
     WatchStream stream() {
         return stream;
+    }
+
+    RenewedCredentials credentials() {
+        return credentials;
+    }
+
+    TokenKeeper tokenKeeper() {
+        return tokenKeeper;
+    }
+
+    synchronized void keepToken() {
+        if (tokenChecks == null && !closed) {
+            tokenChecks = scheduler.scheduleWithFixedDelay(tokenKeeper::check, 0, TokenKeeper.INTERVAL.toMillis(),
+                    TimeUnit.MILLISECONDS);
+        }
     }
 
     InstanceKeeper keep(Session session, String service, String id, InstanceRegistration registration) {
@@ -108,6 +134,11 @@ final class ClientRuntime {
             return;
         }
         closed = true;
+        synchronized (this) {
+            if (tokenChecks != null) {
+                tokenChecks.cancel(false);
+            }
+        }
         List.copyOf(reporters).forEach(ConfigReporter::close);
         List.copyOf(sessionKeepers).forEach(SessionKeeper::close);
         List.copyOf(keepers).forEach(InstanceKeeper::close);

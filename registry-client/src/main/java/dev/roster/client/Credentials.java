@@ -40,12 +40,20 @@ public sealed interface Credentials {
     /**
      * A token.
      *
-     * @param secret not blank
+     * @param secret one line, neither blank nor JSON
      */
     record Token(String secret) implements Credentials {
         public Token {
             if (secret.isBlank()) {
                 throw new IllegalArgumentException("secret: expected a token, got a blank one");
+            }
+            if (secret.startsWith("{")) {
+                throw new IllegalArgumentException(
+                        "secret: expected a token, got a JSON document; use only the value of its field 'secret'");
+            }
+            if (secret.chars().anyMatch(Character::isISOControl)) {
+                throw new IllegalArgumentException(
+                        "secret: expected a token, got several lines or a control character");
             }
         }
 

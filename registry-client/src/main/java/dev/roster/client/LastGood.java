@@ -23,6 +23,9 @@ interface LastGood {
     /** Writes what is not yet written. Blocks. */
     default void flush() {}
 
+    /** Writes everything again, so that a start with the present credentials can read it. Blocks. */
+    default void reseal() {}
+
     /** Keeps nothing. */
     static LastGood none() {
         return new LastGood() {

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -113,6 +114,14 @@ final class LastGoodFile implements LastGood {
         }
     }
 
+    @Override
+    public void reseal() {
+        synchronized (this) {
+            dirty |= !states.isEmpty();
+        }
+        flush();
+    }
+
     private Content content() {
         List<ServiceInstances> services = new ArrayList<>();
         List<ConfigState> configs = new ArrayList<>();
@@ -143,7 +152,7 @@ final class LastGoodFile implements LastGood {
                     .forEach(state -> states.put(new WatchKey(Kind.CONFIG, state.namespace(), state.name()), state));
         } catch (NoSuchFileException e) {
             LOG.debug("No last good answers in {}", file);
-        } catch (IOException | JacksonException | IllegalArgumentException e) {
+        } catch (IOException | UncheckedIOException | JacksonException | IllegalArgumentException e) {
             LOG.warn("The last good answers in {} cannot be read and are passed over", file, e);
             states.clear();
         }

@@ -22,7 +22,7 @@ final class Problems {
         } catch (JacksonException e) {
             // Whatever stands between us and the server may answer in HTML or not at all.
         }
-        String text = body.strip();
+        String text = body.strip().replaceAll("\\s+", " ");
         String detail = text.length() <= MAX_DETAIL_CHARACTERS ? text : text.substring(0, MAX_DETAIL_CHARACTERS) + "…";
         return problem(status, "unexpected-answer", "Not an answer of Roster",
                 detail.isEmpty() ? "empty answer with status " + status : detail, path, List.of());

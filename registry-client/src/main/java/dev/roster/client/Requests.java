@@ -90,7 +90,7 @@ final class Requests {
                 if (mayBeDone && call.method().equals("DELETE") && refused.problem().status() == 404) {
                     return "";
                 }
-                throw new RosterRejectedException(refused.problem());
+                throw refused.exception();
             }
             Attempt.Failed failed = (Attempt.Failed) attempt;
             LOG.debug("{} {} failed: {}", call.method(), call.target(), failed.reason());
@@ -115,7 +115,7 @@ final class Requests {
                 throw givenUp(call, new Attempt.Failed("interrupted", false, false, false, null, e), false);
             }
             if (opened.attempt() instanceof Attempt.Refused refused) {
-                throw new RosterRejectedException(refused.problem());
+                throw refused.exception();
             }
             if (opened.attempt() instanceof Attempt.Failed failed) {
                 tried.add(address);

@@ -5,6 +5,7 @@ import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.watch.ConfigState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,7 +36,7 @@ public final class RosterClient implements AutoCloseable {
 
     static RosterClient open(RosterClientBuilder settings) {
         ClientRuntime runtime = new ClientRuntime(settings);
-        Session session = new Session(runtime.requests(), settings.credentials, settings.namespace, Consistency.LOCAL,
+        Session session = new Session(runtime.requests(), runtime.credentials(), settings.namespace, Consistency.LOCAL,
                 settings.retryFor);
         return new RosterClient(runtime, session, true, true);
     }
@@ -79,6 +80,19 @@ public final class RosterClient implements AutoCloseable {
     /** Sets who is told of each call from now on, whichever of the clients that share these connections makes it; one only. */
     public void observeCalls(CallObserver observer) {
         runtime.requests().observe(observer);
+    }
+
+    /**
+     * Renews the token that the client was built with, as long as an admin allows that, and warns in the log before it ends. A
+     * successor is written back to a {@link TokenFile}. Returns at once, and goes on until the client is closed.
+     */
+    public void keepToken() {
+        runtime.keepToken();
+    }
+
+    /** Returns how the token is doing; empty until {@link #keepToken} has found out, and for other credentials. Never blocks. */
+    public Optional<TokenStatus> tokenStatus() {
+        return runtime.tokenKeeper().status();
     }
 
     /** Returns the services of the namespace. */

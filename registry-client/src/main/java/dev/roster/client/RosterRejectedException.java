@@ -10,7 +10,12 @@ public final class RosterRejectedException extends RosterException {
 
     /** Makes the exception for what the server answered. */
     public RosterRejectedException(Problem problem) {
-        super(problem.code() + " (" + problem.status() + "): " + problem.detail(), null);
+        this(problem, "");
+    }
+
+    /** Makes it with sentences that follow the server's own. */
+    RosterRejectedException(Problem problem, String advice) {
+        super(problem.code() + " (" + problem.status() + "): " + problem.detail() + advice, null);
         this.problem = problem;
     }
 

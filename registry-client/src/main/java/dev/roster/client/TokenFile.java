@@ -1,11 +1,16 @@
 package dev.roster.client;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +29,7 @@ public final class TokenFile implements Supplier<Credentials> {
 
     /** Reads tokens from this file, the first time when one is needed. */
     public TokenFile(Path file) {
-        this.file = file;
+        this.file = file.toAbsolutePath();
     }
 
     /**
@@ -43,16 +48,53 @@ public final class TokenFile implements Supplier<Credentials> {
             }
         } catch (IOException e) {
             if (last == null) {
-                throw new UncheckedIOException("token file " + file + " cannot be read", e);
+                throw new UncheckedIOException("token file " + file
+                        + (e instanceof NoSuchFileException ? " does not exist" : " cannot be read (" + e + ")"), e);
             }
             LOG.debug("Token file {} cannot be read, the last token stays in use", file, e);
         } catch (IllegalArgumentException e) {
             if (last == null) {
-                throw new IllegalArgumentException("token file " + file + " holds no token", e);
+                throw new IllegalArgumentException("token file " + file + " holds no token (" + e.getMessage() + ")",
+                        e);
             }
-            LOG.debug("Token file {} is empty, the last token stays in use", file);
+            LOG.debug("Token file {} holds no token, the last token stays in use", file);
         }
         return last;
+    }
+
+    Path path() {
+        return file;
+    }
+
+    /** Puts another token into the file, which keeps its permissions. A link to it stays a link. */
+    synchronized void write(Credentials.Token token) throws IOException {
+        Path target = file.toRealPath();
+        if (!Files.isWritable(target)) {
+            throw new AccessDeniedException(target.toString());
+        }
+        Path next = target.resolveSibling("." + UUID.randomUUID() + ".tmp");
+        try {
+            Files.copy(target, next, StandardCopyOption.COPY_ATTRIBUTES);
+            overwrite(next, token);
+            Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            // A file that is mounted into a container by itself can be written, but not replaced.
+            overwrite(target, token);
+        } finally {
+            if (Files.exists(next)) {
+                Files.delete(next);
+            }
+        }
+        last = token;
+        readAt = null;
+    }
+
+    /** Cuts the file only afterwards, so that a full disk does not leave it empty. */
+    private static void overwrite(Path target, Credentials.Token token) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rws")) {
+            out.write(token.secret().getBytes(StandardCharsets.UTF_8));
+            out.setLength(out.getFilePointer());
+        }
     }
 
     @Override

@@ -4,12 +4,12 @@ import dev.roster.api.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Transport {
     private static final String BASE = "/api/v1";
     private static final String JSON = "application/json";
+    private static final String EVENTS = "text/event-stream";
     private static final String BYTES = "application/octet-stream";
 
     private final HttpClient http;
@@ -43,7 +44,12 @@ final class Transport {
         record Answered(String body) implements Attempt {}
 
         /** The server refused; asking elsewhere would not help. */
-        record Refused(Problem problem) implements Attempt {}
+        record Refused(Problem problem, String advice) implements Attempt {
+
+            RosterRejectedException exception() {
+                return new RosterRejectedException(problem, advice);
+            }
+        }
 
         /**
          * It failed, and asking again may help.
@@ -72,11 +78,11 @@ final class Transport {
             HttpResponse<String> response = http.send(request,
                     HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
             revision(response).ifPresent(floor::observe);
-            return judge(response.statusCode(), response, response.body());
+            return judge(address, credentials, response, response.body());
         } catch (ConnectException | HttpConnectTimeoutException e) {
-            return new Attempt.Failed(describe(address, e), false, true, false, null, e);
+            return new Attempt.Failed(Diagnosis.of(address, e), false, true, false, null, e);
         } catch (IOException e) {
-            return new Attempt.Failed(describe(address, e), true, true, false, null, e);
+            return new Attempt.Failed(Diagnosis.of(address, e), true, true, false, null, e);
         }
     }
 
@@ -85,17 +91,21 @@ final class Transport {
         HttpRequest request = request(address, call, credentials).timeout(requestTimeout.plus(call.patience())).build();
         try {
             HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            if (response.statusCode() == 200 && isForeign(response)) {
+                response.body().close();
+                return new Opened(foreign(address, response), InputStream.nullInputStream(), null);
+            }
             if (response.statusCode() == 200) {
                 return new Opened(new Attempt.Answered(""), response.body(),
                         response.headers().firstValue("Roster-Watch").orElse(null));
             }
             try (InputStream body = response.body()) {
                 return new Opened(
-                        judge(response.statusCode(), response, new String(body.readAllBytes(), StandardCharsets.UTF_8)),
+                        judge(address, credentials, response, new String(body.readAllBytes(), StandardCharsets.UTF_8)),
                         InputStream.nullInputStream(), null);
             }
         } catch (IOException e) {
-            return new Opened(new Attempt.Failed(describe(address, e), false, true, false, null, e),
+            return new Opened(new Attempt.Failed(Diagnosis.of(address, e), false, true, false, null, e),
                     InputStream.nullInputStream(), null);
         }
     }
@@ -118,7 +128,7 @@ final class Transport {
         if (call.repeat() == Call.Repeat.READ && floor.revision() > 0) {
             request.setHeader("Roster-Min-Revision", Long.toString(floor.revision()));
         }
-        authorization(credentials).ifPresent(value -> request.setHeader("Authorization", value));
+        authorization(address, credentials).ifPresent(value -> request.setHeader("Authorization", value));
         call.headers().forEach(request::setHeader);
         return request;
     }
@@ -133,27 +143,47 @@ final class Transport {
     }
 
     // The supplier is the caller's: whatever it throws means that the request cannot be made now.
-    private static Optional<String> authorization(Supplier<Credentials> credentials) {
+    private static Optional<String> authorization(URI address, Supplier<Credentials> credentials) {
         try {
             return credentials.get().authorization();
         } catch (RuntimeException e) {
-            throw new RosterUnavailableException("no credentials: " + e.getMessage(), e);
+            throw new RosterUnavailableException("no credentials for " + address + ": " + e.getMessage(), e);
         }
     }
 
-    private static Attempt judge(int status, HttpResponse<?> response, String body) {
+    private static Attempt judge(URI address, Supplier<Credentials> credentials, HttpResponse<?> response,
+            String body) {
+        int status = response.statusCode();
         if (status >= 200 && status < 300) {
-            return new Attempt.Answered(body);
+            return isForeign(response) ? foreign(address, response) : new Attempt.Answered(body);
         }
         Problem problem = Problems.of(status, response.uri().getPath(), body);
+        String advice = Diagnosis.of(address, credentials, problem);
         if (status < 500 && status != 429) {
-            return new Attempt.Refused(problem);
+            return new Attempt.Refused(problem, advice);
         }
         boolean notDone = status == 429 || "not-done".equals(problem.outcome());
         boolean behind = problem.code().equals("revision-ahead");
         return new Attempt.Failed(
-                response.uri().getAuthority() + " answered " + problem.code() + ": " + problem.detail(),
+                response.uri().getAuthority() + " answered " + problem.code() + ": " + problem.detail() + advice,
                 !notDone && !behind, status != 429, behind, retryAfter(response).orElse(null), null, problem);
+    }
+
+    /** The API never answers with a web page, and always with events when it is asked for them. */
+    private static boolean isForeign(HttpResponse<?> response) {
+        String type = contentType(response);
+        return type.startsWith("text/html")
+                || (response.request().headers().firstValue("Accept").orElse("").startsWith(EVENTS)
+                        && !type.startsWith(EVENTS));
+    }
+
+    private static Attempt foreign(URI address, HttpResponse<?> response) {
+        String reason = "an answer of type '" + contentType(response) + "'. " + Diagnosis.notRoster(address);
+        return new Attempt.Failed(reason, true, true, false, null, new ProtocolException(reason));
+    }
+
+    private static String contentType(HttpResponse<?> response) {
+        return response.headers().firstValue("Content-Type").orElse("");
     }
 
     private static Optional<Duration> retryAfter(HttpResponse<?> response) {
@@ -170,19 +200,5 @@ final class Transport {
         } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
-    }
-
-    private static String describe(URI address, IOException e) {
-        String what;
-        if (e instanceof ConnectException) {
-            what = "no connection";
-        } else if (e instanceof HttpConnectTimeoutException) {
-            what = "no connection in time";
-        } else if (e instanceof HttpTimeoutException) {
-            what = "no answer in time";
-        } else {
-            what = "broken off (" + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()) + ")";
-        }
-        return address.getAuthority() + ": " + what;
     }
 }

@@ -71,12 +71,13 @@ final class WatchStream implements Subscriptions.Listener {
     /** The member that has told changes last. Of the stream's thread alone. */
     private @Nullable URI lastAddress;
 
-    WatchStream(RosterClientBuilder settings, Transport transport, AddressBook addresses, RevisionFloor floor,
-            ScheduledExecutorService scheduler, Dispatcher dispatcher, LastGood lastGood, Runnable onConnection) {
+    WatchStream(RosterClientBuilder settings, Supplier<Credentials> credentials, Transport transport,
+            AddressBook addresses, RevisionFloor floor, ScheduledExecutorService scheduler, Dispatcher dispatcher,
+            LastGood lastGood, Runnable onConnection) {
         this.transport = transport;
         this.addresses = addresses;
         this.floor = floor;
-        this.credentials = settings.credentials;
+        this.credentials = credentials;
         this.clock = settings.clock;
         this.silence = settings.silence;
         this.scheduler = scheduler;
@@ -209,7 +210,7 @@ final class WatchStream implements Subscriptions.Listener {
             acknowledgements.begin(address, opened.watch());
             read(new WatchConnection(address, opened.body(), clock, silence, scheduler), atLeast);
         } else if (attempt instanceof Attempt.Refused refused) {
-            refused(address, new RosterRejectedException(refused.problem()));
+            refused(address, refused.exception());
         } else if (attempt instanceof Attempt.Failed failed) {
             failed(address, failed);
         }

@@ -3,6 +3,7 @@ package dev.roster.spring.actuator;
 import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterException;
+import dev.roster.client.TokenStatus;
 import dev.roster.client.WatchStatus;
 import dev.roster.spring.registration.RegistrationState;
 import dev.roster.spring.registration.RosterServiceRegistry;
@@ -36,6 +37,7 @@ final class RosterHealthIndicator extends AbstractHealthIndicator {
             builder.unknown().withDetail("since", stream.since().toString()).withDetail("reason",
                     String.valueOf(failure.getMessage()));
         }
+        client.tokenStatus().ifPresent(token -> report(token, builder));
         for (RosterServiceRegistry registry : registries) {
             for (RegistrationState state : registry.states()) {
                 InstanceKeeper keeper = state.keeper();
@@ -50,6 +52,14 @@ final class RosterHealthIndicator extends AbstractHealthIndicator {
         builder.withDetail(keeper.service() + "/" + keeper.id(), keeper.state().name());
         if (keeper.state() != InstanceKeeper.State.REGISTERED) {
             builder.unknown();
+        }
+    }
+
+    private static void report(TokenStatus token, Health.Builder builder) {
+        builder.withDetail("tokenExpiresAt", token.life().expiresAt().toString());
+        String warning = token.warning();
+        if (warning != null) {
+            builder.withDetail("tokenWarning", warning);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.spring.actuator;
 
 import dev.roster.client.AddressStatus;
 import dev.roster.client.RosterClient;
+import dev.roster.client.TokenStatus;
 import dev.roster.client.Watched;
 import dev.roster.spring.config.RosterConfigEvent;
 import dev.roster.spring.config.RosterConfigSource;
@@ -43,6 +44,12 @@ final class RosterMetrics implements MeterBinder {
                 .description("Whether changes are heard from Roster").register(meters);
         Gauge.builder("roster.client.revision", client, all -> all.watch().status().revision())
                 .description("Revision of the store up to which everything followed is known").register(meters);
+        Gauge.builder("roster.client.token.remaining", client,
+                all -> all.tokenStatus().map(token -> (double) token.remaining().toSeconds()).orElse(Double.NaN))
+                .baseUnit("seconds").description("Time for which the token in use is still valid").register(meters);
+        Gauge.builder("roster.client.token.warning", client,
+                all -> all.tokenStatus().map(TokenStatus::warning).isPresent() ? 1 : 0)
+                .description("Whether somebody has to replace the token or mend its renewal").register(meters);
         for (AddressStatus server : client.addresses()) {
             Gauge.builder("roster.client.server.failures", client, all -> failures(all, server.address()))
                     .description("Failed attempts at an address since the last that succeeded")

@@ -2,6 +2,7 @@ package dev.roster.spring.client;
 
 import dev.roster.client.RosterClient;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -34,5 +35,11 @@ public final class RosterClientAutoConfiguration {
         return RosterClientFactory.create(properties, details, ApplicationName.of(environment), null,
                 bundle -> ClientTls.of(bundle, bundles.getObject()),
                 customizers.orderedStream().toList());
+    }
+
+    /** Begins only now: what an early client logs before there are beans is lost. */
+    @Bean
+    SmartInitializingSingleton rosterTokenRenewal(ObjectProvider<RosterClient> clients) {
+        return () -> clients.forEach(RosterClient::keepToken);
     }
 }
