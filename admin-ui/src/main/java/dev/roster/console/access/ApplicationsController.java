@@ -9,6 +9,7 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -38,9 +39,11 @@ class ApplicationsController {
             Duration.ofDays(1096), Duration.ofDays(3660));
 
     private final Gateway gateway;
+    private final Moments moments;
 
-    ApplicationsController(Gateway gateway) {
+    ApplicationsController(Gateway gateway, Moments moments) {
         this.gateway = gateway;
+        this.moments = moments;
     }
 
     @ModelAttribute("lifetimes")
@@ -158,13 +161,14 @@ class ApplicationsController {
                 .findFirst();
     }
 
-    private static String page(String ns, @Nullable String cursor, Roster roster, Model model) {
+    private String page(String ns, @Nullable String cursor, Roster roster, Model model) {
         model.addAttribute("page", roster.listApplications(ns, new ListQuery("", PAGE_SIZE, cursor)));
+        model.addAttribute("ends", EndingTokens.byApplication(roster, ns, moments.now()));
         model.addAttribute("first", cursor == null);
         return "console/access/applications";
     }
 
-    private static String page(String view, String ns, String name, Roster roster, Model model,
+    private String page(String view, String ns, String name, Roster roster, Model model,
             HttpServletResponse response) {
         model.addAttribute("name", name);
         Optional<Application> found = find(roster, ns, name);
@@ -174,6 +178,7 @@ class ApplicationsController {
         }
         model.addAttribute("present", found.get());
         model.addAttribute("held", Held.find(roster, ns, "application:" + ns + ":" + name));
+        model.addAttribute("end", EndingTokens.byApplication(roster, ns, moments.now()).get(name));
         return view;
     }
 }

@@ -1,7 +1,9 @@
 package dev.roster.console.access;
 
+import dev.roster.api.Page;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
+import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.console.access.SecretsChoice.Scope;
 import dev.roster.console.gateway.Gateway;
@@ -9,6 +11,7 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,9 +35,11 @@ class TokensController {
     private static final int PAGE_SIZE = 100;
 
     private final Gateway gateway;
+    private final Moments moments;
 
-    TokensController(Gateway gateway) {
+    TokensController(Gateway gateway, Moments moments) {
         this.gateway = gateway;
+        this.moments = moments;
     }
 
     @ModelAttribute("lifetimes")
@@ -123,8 +128,10 @@ class TokensController {
         return "redirect:/console/tokens";
     }
 
-    private static String page(Roster roster, @Nullable String cursor, Model model) {
-        model.addAttribute("page", roster.listTokens(new ListQuery("", PAGE_SIZE, cursor)));
+    private String page(Roster roster, @Nullable String cursor, Model model) {
+        Page<Token> page = roster.listTokens(new ListQuery("", PAGE_SIZE, cursor));
+        model.addAttribute("page", page);
+        model.addAttribute("ending", EndingTokens.among(page.items(), moments.now()));
         model.addAttribute("first", cursor == null);
         return "console/access/tokens";
     }
