@@ -173,4 +173,17 @@ class SpringStartTest {
     private static List<Verdict> decide(String content, String... profiles) {
         return SpringStart.decide(SpringDocuments.load(DocumentFormat.YAML, content).documents(), List.of(profiles));
     }
+
+    @Test
+    void hintsAtNamesThatBindOnlyAsEnvironmentVariables() {
+        assertThat(Surprises.of(DocumentFormat.PROPERTIES,
+                "a=B_C\nSHOP_GREETING_TEXT=hello\nmap.EU_WEST=1\nDB_HOST=h\nurl=${DB_HOST}\n"))
+                .singleElement().satisfies(hint -> {
+                    assertThat(hint.line()).isEqualTo(2);
+                    assertThat(hint.problem()).startsWith("SHOP_GREETING_TEXT is written like an environment variable");
+                    assertThat(hint.expected()).isEqualTo("shop.greeting.text");
+                });
+        assertThat(Surprises.of(DocumentFormat.YAML, "SERVER_PORT: 1\nenv:\n  JAVA_OPTS: x\n")).hasSize(1);
+        assertThat(Surprises.of(DocumentFormat.TEXT, "SERVER_PORT=1\n")).isEmpty();
+    }
 }
