@@ -257,6 +257,35 @@
                     </execution>
                 </executions>
             </plugin>
+            <!-- The one class that an old Java can load, to be told that it is too old. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <excludes>
+                                <exclude>**/ServerMain.java</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>old-java</id>
+                        <goals>
+                            <goal>compile</goal>
+                        </goals>
+                        <configuration>
+                            <release>17</release>
+                            <includes>
+                                <include>**/ServerMain.java</include>
+                            </includes>
+                            <implicit>none</implicit>
+                            <proc>none</proc>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- For a plain 'java -jar': the same as in jvm.options, as far as a manifest can say it -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -276,6 +305,7 @@
                 <artifactId>spring-boot-maven-plugin</artifactId>
                 <configuration>
                     <classifier>exec</classifier>
+                    <mainClass>dev.roster.server.boot.ServerMain</mainClass>
                 </configuration>
                 <executions>
                     <execution>

@@ -17,7 +17,9 @@ import java.util.jar.Manifest;
 /** Finds the executable jar of the server. */
 final class ServerJar {
     static final String PROPERTY = "roster.server.jar";
-    private static final String START_CLASS = "dev.roster.server.boot.RosterServer";
+
+    /** Releases differ in the class that starts them, not in its package. */
+    private static final String START_PACKAGE = "dev.roster.server.boot.";
 
     private ServerJar() {}
 
@@ -59,7 +61,7 @@ final class ServerJar {
         connection.setUseCaches(false);
         try (InputStream in = connection.getInputStream()) {
             Manifest manifest = new Manifest(in);
-            if (!START_CLASS.equals(manifest.getMainAttributes().getValue("Start-Class"))) {
+            if (!String.valueOf(manifest.getMainAttributes().getValue("Start-Class")).startsWith(START_PACKAGE)) {
                 return Optional.empty();
             }
             return Optional.of(Path.of(new URI(jar.getJarFileURL().toString())));

@@ -1,0 +1,27 @@
+package dev.roster.system.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The server's jar on the Java of many applications. */
+class OldJavaIT {
+
+    @Test
+    void saysWhichJavaTheServerNeeds(@TempDir Path directory) throws IOException, InterruptedException {
+        try (DirectoryStream<Path> jars = Files
+                .newDirectoryStream(Path.of("../registry-server/target").toAbsolutePath(), "*-exec.jar");
+                JavaProcess server = JavaProcess.start(17, directory,
+                        List.of("-jar", jars.iterator().next().toString()))) {
+            assertThat(server.awaitExit()).isOne();
+            assertThat(server.output()).contains("The Roster server needs Java 25 or newer, but this is Java 17 (")
+                    .doesNotContain("Exception");
+        }
+    }
+}
