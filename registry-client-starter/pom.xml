@@ -11,6 +11,7 @@
     </parent>
 
     <artifactId>registry-client-starter</artifactId>
+    <name>Roster starter for Spring Boot 4</name>
     <description>Spring Boot starter: discovery, registration and configuration from Roster</description>
 
     <dependencies>
@@ -84,6 +85,16 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-loadbalancer</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-webflux</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-gateway-server-webflux</artifactId>
             <optional>true</optional>
         </dependency>
         <!-- Its lock registry. -->

@@ -95,6 +95,14 @@ public final class RosterClient implements AutoCloseable {
         return runtime.tokenKeeper().status();
     }
 
+    /**
+     * Replaces the random name of the stream, for a program that learns its own name late. An open stream resumes under it. Does
+     * nothing if {@link RosterClientBuilder#subscriber} was given a name, or would refuse this one.
+     */
+    public void suggestSubscriber(String name) {
+        runtime.stream().suggestSubscriber(name);
+    }
+
     /** Returns the services of the namespace. */
     public RegistryOperations registry() {
         return new HttpRegistry(session);

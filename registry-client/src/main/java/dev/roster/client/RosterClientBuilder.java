@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings of a {@link RosterClient}; each has a default. Used by one thread. */
 public final class RosterClientBuilder {
-    private static final Pattern SUBSCRIBER = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?");
+    static final Pattern SUBSCRIBER = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?");
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
     List<URI> addresses = List.of(URI.create("http://127.0.0.1:7400"));
     Supplier<Credentials> credentials = Credentials::none;
     String namespace = "default";
-    String subscriber = UUID.randomUUID().toString();
+    @Nullable
+    String subscriber;
     Duration connectTimeout = Duration.ofSeconds(2);
     Duration requestTimeout = Duration.ofSeconds(5);
     Duration retryFor = Duration.ofSeconds(10);

@@ -19,6 +19,12 @@ public final class RosterRejectedException extends RosterException {
         this.problem = problem;
     }
 
+    /** Makes a copy with the stack of the present thread. */
+    RosterRejectedException(RosterRejectedException original) {
+        super(String.valueOf(original.getMessage()), null);
+        this.problem = original.problem;
+    }
+
     /** Returns what the server answered. An answer that is no problem document has the code {@code unexpected-answer}. */
     public Problem problem() {
         return problem;

@@ -290,7 +290,7 @@ final class Subscriptions {
             try {
                 while (origin() != Origin.SERVER && left > 0) {
                     if (rejection != null) {
-                        throw new RosterRejectedException(rejection.problem());
+                        throw new RosterRejectedException(rejection);
                     }
                     left = changed.awaitNanos(left);
                 }

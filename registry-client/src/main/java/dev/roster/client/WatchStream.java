@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,7 +55,7 @@ final class WatchStream implements Subscriptions.Listener {
     private final Dispatcher dispatcher;
     private final Subscriptions subscriptions;
     private final Acknowledgements acknowledgements;
-    private final String subscriber;
+    private final boolean named;
     private final Backoff backoff;
     private final Duration silence;
     private final Thread thread;
@@ -64,6 +66,8 @@ final class WatchStream implements Subscriptions.Listener {
     private boolean retryNow;
     private volatile boolean closed;
     private volatile long streamVersion;
+    private volatile String subscriber;
+    private volatile String streamSubscriber;
     private final StreamHealth health;
     private final Runnable onConnection;
     private volatile @Nullable WatchConnection connection;
@@ -84,7 +88,9 @@ final class WatchStream implements Subscriptions.Listener {
         this.dispatcher = dispatcher;
         this.subscriptions = new Subscriptions(dispatcher, lastGood, settings.configClient, this);
         this.acknowledgements = new Acknowledgements(transport, credentials, scheduler);
-        this.subscriber = settings.subscriber;
+        this.named = settings.subscriber != null;
+        this.subscriber = Objects.requireNonNullElse(settings.subscriber, UUID.randomUUID().toString());
+        this.streamSubscriber = subscriber;
         this.backoff = new Backoff(settings.firstWatchPause, settings.longestWatchPause, settings.random);
         this.health = new StreamHealth(clock);
         this.onConnection = onConnection;
@@ -99,6 +105,13 @@ final class WatchStream implements Subscriptions.Listener {
 
     WatchStatus status() {
         return health.status(subscriptions.revision());
+    }
+
+    void suggestSubscriber(String name) {
+        if (!named && RosterClientBuilder.SUBSCRIBER.matcher(name).matches()) {
+            subscriber = name;
+            reopenIfOutdated();
+        }
     }
 
     @Override
@@ -165,6 +178,7 @@ final class WatchStream implements Subscriptions.Listener {
             Optional<Subscriptions.Wanted> wanted = subscriptions.wanted();
             if (wanted.isPresent()) {
                 streamVersion = wanted.get().version();
+                streamSubscriber = subscriber;
                 follow(wanted.get().request());
             }
         } catch (RuntimeException e) {
@@ -217,7 +231,8 @@ final class WatchStream implements Subscriptions.Listener {
     }
 
     private WatchRequest named(WatchRequest request) {
-        return new WatchRequest(request.services(), request.configs(), request.since(), request.client(), subscriber);
+        return new WatchRequest(request.services(), request.configs(), request.since(), request.client(),
+                streamSubscriber);
     }
 
     private void read(WatchConnection stream, long atLeast) throws InterruptedException {
@@ -271,7 +286,7 @@ final class WatchStream implements Subscriptions.Listener {
 
     /** Tells whether the stream was hung up on purpose. */
     private boolean isOutdated() {
-        return closed || streamVersion != subscriptions.version();
+        return closed || streamVersion != subscriptions.version() || !streamSubscriber.equals(subscriber);
     }
 
     private static long revisionOf(Event event) {

@@ -115,6 +115,14 @@ class AcknowledgementsTest {
     }
 
     @Test
+    void keepsTheNameThatItWasGiven() {
+        client.suggestSubscriber("other");
+        client.watch().service("stock", _ -> {});
+
+        assertThat(server.stream().request()).contains("\"subscriber\":\"orders-0:8080\"");
+    }
+
+    @Test
     void refusesWhatIsNoName() {
         assertThatThrownBy(() -> RosterClient.builder().subscriber("a b")).isInstanceOf(IllegalArgumentException.class);
     }

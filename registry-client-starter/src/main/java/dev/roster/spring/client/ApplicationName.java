@@ -20,6 +20,11 @@ public final class ApplicationName {
         return orUnnamed(binder.bind(PROPERTY, String.class).orElse(""));
     }
 
+    /** Tells whether the application says what it is called. */
+    public static boolean isGiven(Environment environment) {
+        return !environment.getProperty(PROPERTY, "").isBlank();
+    }
+
     private static String orUnnamed(String name) {
         return name.isBlank() ? UNNAMED : name;
     }

@@ -97,7 +97,7 @@ public final class RosterClientFactory {
         }
         Credentials fixed;
         if (token != null) {
-            fixed = Credentials.token(token.strip());
+            fixed = token(token, properties);
         } else if (username != null) {
             if (password == null) {
                 throw new InvalidConfigurationPropertyValueException(PREFIX + "password", null,
@@ -108,5 +108,16 @@ public final class RosterClientFactory {
             fixed = Credentials.none();
         }
         return () -> fixed;
+    }
+
+    // Not Boot's exception for invalid values: its report would print the secret.
+    private static Credentials token(String token, RosterClientProperties properties) {
+        try {
+            return Credentials.token(token.strip());
+        } catch (IllegalArgumentException e) {
+            throw new RosterSetupException(
+                    PREFIX + "token holds no token for " + properties.addresses() + " (" + e.getMessage() + ").",
+                    "Set it to the token alone. Those of Roster begin with rst_.");
+        }
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param addresses URLs of the members of the cluster; one is enough, several are safer.
  * @param namespace Namespace of the services and the configuration of this application.
  * @param token Token to authenticate with. Excludes token-file and username.
- * @param tokenFile File that holds the token; read again when it changes. Excludes token and username.
+ * @param tokenFile File that holds the token; read again when it changes, and written when the token is renewed. Excludes token and username.
  * @param username User to authenticate as. Excludes token and token-file.
  * @param password Password of the user.
  * @param sslBundle SSL bundle that says whom the client trusts, and with which certificate it shows who it is; by default the JDK's

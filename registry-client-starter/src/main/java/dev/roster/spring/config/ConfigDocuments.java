@@ -3,8 +3,12 @@ package dev.roster.spring.config;
 import dev.roster.api.config.ConfigItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
@@ -17,6 +21,9 @@ final class ConfigDocuments {
 
     /** What the server puts in place of a secret for those who may not read it: never the value of a property. */
     private static final String MASK = "{cipher}***";
+
+    /** An escape that stays as it is, or a character beyond ASCII, possibly after a backslash that means nothing. */
+    private static final Pattern BEYOND_ASCII = Pattern.compile("\\\\\\p{ASCII}|\\\\?(\\P{ASCII})");
 
     private ConfigDocuments() {}
 
@@ -36,8 +43,7 @@ final class ConfigDocuments {
             sources = switch (item.format()) {
                 case YAML -> new YamlPropertySourceLoader().load(name, new Content(item, text(item)));
                 case PROPERTIES ->
-                    new PropertiesPropertySourceLoader().load(name, new Content(item, text(item)),
-                            StandardCharsets.UTF_8);
+                    new PropertiesPropertySourceLoader().load(name, new Content(item, escaped(text(item))));
                 case JSON -> new YamlPropertySourceLoader().load(name, new Content(item, JsonAsYaml.of(text(item))));
                 case TOML, XML, TEXT -> List.of();
             };
@@ -51,6 +57,14 @@ final class ConfigDocuments {
     /** Returns the content without a byte-order mark, which Boot would take for a part of the first name. */
     private static String text(ConfigItem item) {
         return item.content().startsWith("\ufeff") ? item.content().substring(1) : item.content();
+    }
+
+    /** Returns properties in ASCII: before 4.1, Spring Boot cannot be told that they are UTF-8. */
+    private static String escaped(String properties) {
+        return BEYOND_ASCII.matcher(properties).replaceAll(found -> Matcher.quoteReplacement(found.group(1) == null
+                ? found.group()
+                : found.group(1).chars().mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining())));
     }
 
     /** The content as Boot reads it; its description is what Actuator shows as the origin of a property. */

@@ -61,7 +61,7 @@ final class ConfigListenerMethod implements Consumer<ConfigState> {
         ConfigItem item = state.item();
         try {
             ReflectionUtils.invokeMethod(method, bean, wholeItem || item == null ? item : item.content());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("{} failed on configuration '{}' of Roster's namespace '{}', version {}", method, state.name(),
                     state.namespace(), item == null ? "none" : item.version(), e);
         }

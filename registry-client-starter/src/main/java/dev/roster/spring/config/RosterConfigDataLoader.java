@@ -1,7 +1,6 @@
 package dev.roster.spring.config;
 
 import dev.roster.api.config.ConfigItem;
-import dev.roster.client.RosterRejectedException;
 import dev.roster.client.Watched.Origin;
 import dev.roster.spring.config.RosterConfigDataResource.Demand;
 import java.util.List;
@@ -55,7 +54,7 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
             RosterConfigSource.Answer answer = source.load(resource.item());
             ConfigItem item = answer.item();
             if (answer.origin() == Origin.LAST_GOOD) {
-                log.warn("Roster is away: " + resource + " is "
+                log.warn(Obstacle.of(answer.failure()).headline() + ": " + resource + " is "
                         + (item == null
                                 ? "missing, as it was when Roster was last there"
                                 : "the last good copy, version "
@@ -70,8 +69,7 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
                 log.debug("Roster is away: " + resource + " is not known");
                 return new RosterConfigSource.Answer(Origin.SERVER, null, null);
             }
-            String message = (e.getCause() instanceof RosterRejectedException ? "Roster refuses: " : "Roster is away: ")
-                    + resource
+            String message = Obstacle.of(e).headline() + ": " + resource
                     + " is not known and there is no last good copy (" + reason(e.getCause())
                     + "). If its import is optional, the application starts without configuration from Roster";
             if (saidThatNothingIsKnown) {

@@ -1,6 +1,5 @@
 package dev.roster.spring.config;
 
-import dev.roster.client.RosterRejectedException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -21,11 +20,6 @@ final class RosterConfigFailureAnalyzer extends AbstractFailureAnalyzer<RosterCo
         String reason = cause.getCause() == null ? "" : String.valueOf(cause.getCause().getMessage());
         String description = "The application requires configuration from Roster, which could not be had, and there is no "
                 + "last good copy of it.\n\n    Item:   " + cause.item() + "\n    Reason: " + reason;
-        String action = cause.getCause() instanceof RosterRejectedException
-                ? "Give the application valid credentials: roster.client.token, roster.client.token-file, or "
-                        + "roster.client.username and roster.client.password. Its role must be reader at least."
-                : "Start Roster, or correct roster.client.addresses.\nTo let the application start without Roster, write "
-                        + "spring.config.import=optional:roster:";
-        return new FailureAnalysis(description, action, cause);
+        return new FailureAnalysis(description, Obstacle.of(cause).action(), cause);
     }
 }

@@ -67,7 +67,7 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
         try {
             Set<String> keys = refresher.refresh();
             LOG.info("Refreshed with configuration {}: {}", outdated, keys.isEmpty() ? "nothing changed" : keys);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if (!context.isActive()) {
                 LOG.debug("Closed during a refresh", e);
                 return;

@@ -71,11 +71,13 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
             before.removeLeftOver(sources, RosterConfigDataLocationResolver.PREFIX);
             changed = before.changes(environment);
             apply(changed, scoped);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error thrown) {
+            // An error too, such as that of a missing class, must not leave half of a refresh behind.
+            RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
             before.restore(sources);
             Map<String, Long> versions = source.pending();
             List<Problem> problems = BindingProblems.of(e);
-            source.reject(reason(problems, e), problems);
+            source.reject(reason(problems, thrown), problems);
             takeBack(changed, scoped, e);
             tell(new RosterConfigEvent.Rejected(versions, problems, e));
             throw new RosterConfigRejectedException(problems, e);
@@ -89,7 +91,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
     }
 
     // The message of an exception of the application may have a secret in it.
-    private static String reason(List<Problem> problems, RuntimeException failure) {
+    private static String reason(List<Problem> problems, Throwable failure) {
         return problems.isEmpty()
                 ? failure.getClass().getSimpleName() + ", see the log"
                 : String.join("; ", problems.stream().map(Problem::toString).toList());
@@ -122,7 +124,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
         try {
             apply(changed, scoped);
             rebinder.getErrors().clear();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);
             LOG.error("A refresh that failed could not be taken back by every bean", e);
         }
@@ -132,7 +134,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
     private void tell(RosterConfigEvent event) {
         try {
             getContext().publishEvent(event);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("A listener failed on {}", event, e);
         }
     }

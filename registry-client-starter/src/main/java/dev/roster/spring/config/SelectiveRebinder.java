@@ -1,6 +1,8 @@
 package dev.roster.spring.config;
 
 import dev.roster.spring.config.RosterContextRefresher.EffectiveChangeEvent;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesBeans;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /**
  * Binds {@code @ConfigurationProperties} anew, but of those with setters only the ones with a property that has changed. Records and
@@ -21,6 +24,9 @@ import org.springframework.context.ApplicationContext;
  */
 final class SelectiveRebinder extends ConfigurationPropertiesRebinder {
     private static final Logger LOG = LoggerFactory.getLogger(SelectiveRebinder.class);
+
+    /** Whether Spring Cloud resets a bean before it binds it anew. False in the starter for Spring Boot 3.5. */
+    private static final boolean CLOUD_RESETS = true;
 
     private final ConfigurationPropertiesBeans beans;
     private final ApplicationContext context;
@@ -58,7 +64,20 @@ final class SelectiveRebinder extends ConfigurationPropertiesRebinder {
             LOG.info("{} cannot be changed: the new values of {} take effect with the next start",
                     name, prefix);
         } else {
+            if (!CLOUD_RESETS) {
+                resetRemoved(name, prefix, keys);
+            }
             rebind(name);
+        }
+    }
+
+    private void resetRemoved(String name, ConfigurationPropertyName prefix, Set<String> keys) {
+        Object bean = context.getBean(name);
+        if (Collections.disjoint(getNeverRefreshable(), List.of(name, ClassUtils.getUserClass(bean).getName()))) {
+            PropertyDefaults.restore(bean, prefix,
+                    keys.stream().filter(key -> !context.getEnvironment().containsProperty(key))
+                            .map(key -> ConfigurationPropertyName.adapt(key, '.')).filter(prefix::isAncestorOf)
+                            .toList());
         }
     }
 

@@ -21,6 +21,9 @@ public final class InstanceMetadata {
     public static final String TAGS = "tags";
     /** What the names of further ports begin with. */
     public static final String PORT_PREFIX = "port.";
+    /** Path below which the instance serves: the context path of a servlet application, the base path of WebFlux. */
+    public static final String CONTEXT_PATH = "context-path";
+
     /** Port of Actuator. */
     public static final String MANAGEMENT_PORT = "management.port";
     /** Path of Actuator. */

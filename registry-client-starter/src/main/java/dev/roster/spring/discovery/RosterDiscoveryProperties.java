@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param register Whether to register the application.
  * @param serviceName Name of the service; by default "spring.application.name".
  * @param instanceId Unique name of this instance within the service; by default host and port.
- * @param host Host name or IP address under which others reach the application; by default found from the network
+ * @param host Host name or IP address under which others reach the application; by default "server.address", else found from the network
  *     interfaces (see "spring.cloud.inetutils").
  * @param preferHostname Whether to register the host name found, rather than the IP address.
  * @param networkInterface Network interface whose address is registered, such as "eth1". Excludes host.

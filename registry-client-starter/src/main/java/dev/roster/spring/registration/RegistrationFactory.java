@@ -3,23 +3,23 @@ package dev.roster.spring.registration;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.util.Comparator;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.web.context.reactive.ConfigurableReactiveWebEnvironment;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.core.env.Environment;
 
 /** Works out what to register, from properties, environment and network interfaces. */
 final class RegistrationFactory {
-    private static final String PREFIX = "roster.discovery.";
+    private static final Logger LOG = LoggerFactory.getLogger(RegistrationFactory.class);
+
     private static final String DEFAULT_BASE_PATH = "/actuator";
 
     private final RosterDiscoveryProperties properties;
@@ -35,47 +35,25 @@ final class RegistrationFactory {
         this.customizers = customizers;
     }
 
-    /** Returns the registration; its port is 0 if that is to be the web server's. */
-    RosterRegistration create() {
+    /**
+     * Returns the registration; its port is 0 if that is to be the web server's. One that will never have a port is not checked.
+     *
+     * @param servers the addresses of Roster
+     * @param webServer whether the application has one
+     */
+    RosterRegistration create(List<URI> servers, boolean webServer) {
         Integer port = properties.port();
-        String service = properties.serviceName();
-        return new RosterRegistration(service == null ? ApplicationName.of(environment) : service,
-                properties.instanceId(), host(), port == null ? 0 : port, secure(), properties.ttl(), properties.zone(),
-                metadata());
-    }
-
-    private String host() {
-        String given = properties.host();
-        String interfaceName = properties.networkInterface();
-        MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn(entries -> {
-            entries.put(PREFIX + "host", given);
-            entries.put(PREFIX + "network-interface", interfaceName);
-        });
-        if (given != null) {
-            return given;
-        }
-        InetUtils.HostInfo found = interfaceName == null
-                ? network.findFirstNonLoopbackHostInfo()
-                : network.convertAddress(addressOf(interfaceName));
-        return properties.preferHostname() ? found.getHostname() : found.getIpAddress();
-    }
-
-    /** Returns the first address of an interface, IPv4 before IPv6. */
-    private static InetAddress addressOf(String interfaceName) {
-        try {
-            NetworkInterface found = NetworkInterface.getByName(interfaceName);
-            if (found != null) {
-                return found.inetAddresses().min(Comparator.comparing(address -> address.getAddress().length))
-                        .orElseThrow(() -> unusable(interfaceName, "it has no address"));
+        String service = Objects.requireNonNullElse(properties.serviceName(), ApplicationName.of(environment));
+        InstanceHost host = InstanceHost.find(properties, environment, network);
+        if (webServer || port != null) {
+            host.requireReachable(servers);
+            if (properties.serviceName() == null && !ApplicationName.isGiven(environment)) {
+                LOG.warn("spring.application.name is not set: the application registers as service '{}', "
+                        + "together with all others that have no name. Set it to the name that callers use", service);
             }
-        } catch (SocketException e) {
-            throw unusable(interfaceName, String.valueOf(e.getMessage()));
         }
-        throw unusable(interfaceName, "there is no such network interface");
-    }
-
-    private static InvalidConfigurationPropertyValueException unusable(String interfaceName, String reason) {
-        return new InvalidConfigurationPropertyValueException(PREFIX + "network-interface", interfaceName, reason);
+        return new RosterRegistration(service, properties.instanceId(), host.name(), port == null ? 0 : port, secure(),
+                properties.ttl(), properties.zone(), metadata());
     }
 
     private boolean secure() {
@@ -100,10 +78,23 @@ final class RegistrationFactory {
             metadata.put(InstanceMetadata.TAGS, InstanceMetadata.joinTags(properties.tags()));
         }
         properties.ports().forEach((name, port) -> metadata.put(InstanceMetadata.PORT_PREFIX + name, port.toString()));
+        String path = contextPath();
+        if (!path.isEmpty()) {
+            metadata.put(InstanceMetadata.CONTEXT_PATH, path);
+        }
         management(metadata);
         metadata.putAll(properties.metadata());
         customizers.forEach(customizer -> customizer.customize(metadata));
         return metadata;
+    }
+
+    /** Returns the path below which the application serves, with a slash before it and none after; empty for the root. */
+    private String contextPath() {
+        String property = environment instanceof ConfigurableReactiveWebEnvironment
+                ? "spring.webflux.base-path"
+                : "server.servlet.context-path";
+        String path = environment.getProperty(property, "").strip().replaceAll("^/|/$", "");
+        return path.isEmpty() ? "" : "/" + path;
     }
 
     // The names are those that Spring Boot Admin and others look for.
@@ -112,9 +103,7 @@ final class RegistrationFactory {
         if (port != null) {
             metadata.put(InstanceMetadata.MANAGEMENT_PORT, port.toString());
         }
-        String context = environment.getProperty(
-                port == null ? "server.servlet.context-path" : "management.server.base-path",
-                "");
+        String context = port == null ? contextPath() : environment.getProperty("management.server.base-path", "");
         String path = context + environment.getProperty("management.endpoints.web.base-path", DEFAULT_BASE_PATH);
         if (!path.equals(DEFAULT_BASE_PATH)) {
             metadata.put(InstanceMetadata.MANAGEMENT_PATH, path);

@@ -67,6 +67,7 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
     // With health, the application waits in the registry for its first good answer.
     @Override
     protected void register() {
+        registry.subscribeAs(registration);
         registry.register(registration, !discoveryProperties.health().enabled());
     }
 

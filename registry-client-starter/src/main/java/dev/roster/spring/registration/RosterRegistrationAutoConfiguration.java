@@ -1,5 +1,6 @@
 package dev.roster.spring.registration;
 
+import dev.roster.client.AddressStatus;
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.ApplicationThreads;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
@@ -7,6 +8,7 @@ import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.ApplicationHealth.Answer;
 import dev.roster.spring.health.RosterApplicationHealthAutoConfiguration;
+import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -21,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.ConfigurableWebServerApplicationContext;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationProperties;
@@ -56,10 +59,12 @@ public final class RosterRegistrationAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        RosterRegistration rosterRegistration(RosterDiscoveryProperties properties, Environment environment,
-                InetUtils network, ObjectProvider<RosterRegistrationCustomizer> customizers) {
-            return new RegistrationFactory(properties, environment, network, customizers.orderedStream().toList())
-                    .create();
+        RosterRegistration rosterRegistration(RosterDiscoveryProperties properties, ApplicationContext context,
+                RosterClient client, InetUtils network, ObjectProvider<RosterRegistrationCustomizer> customizers) {
+            List<URI> servers = client.addresses().stream().map(AddressStatus::address).toList();
+            return new RegistrationFactory(properties, context.getEnvironment(), network,
+                    customizers.orderedStream().toList())
+                    .create(servers, context instanceof ConfigurableWebServerApplicationContext);
         }
 
         @Bean

@@ -66,6 +66,16 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     @Override
     public void close() {}
 
+    /**
+     * Names the stream after the application's own instance, so that Roster can tell who follows a service. An id such as "1" gets the
+     * service before it: of two streams with one name and user, a drain would wait for one only.
+     */
+    void subscribeAs(RosterRegistration own) {
+        String id = own.getInstanceId();
+        boolean unique = id.contains(own.getServiceId()) || id.endsWith(own.getHost() + ":" + own.getPort());
+        client.suggestSubscriber(unique ? id : own.getServiceId() + ":" + id);
+    }
+
     /** Says whether the application behind a registration is well. Does nothing if it is not registered here. */
     void reportHealth(RosterRegistration registration, boolean serving) {
         ManagedInstance instance = instances.get(Key.of(registration));

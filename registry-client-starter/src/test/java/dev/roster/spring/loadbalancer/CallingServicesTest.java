@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,11 +54,12 @@ class CallingServicesTest {
         return applications.run(type, Application.class, arguments);
     }
 
-    /** Starts a service that answers with its own id, and registers it. */
+    /** Starts a service that answers with its own id at the root and with what was asked elsewhere, and registers it. */
     private void serve(String id, String zone, String metadata) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            byte[] body = id.getBytes(StandardCharsets.UTF_8);
+            String asked = exchange.getRequestURI().toString();
+            byte[] body = (asked.equals("/") ? id : asked).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -112,6 +114,36 @@ class CallingServicesTest {
         roster.deregister("stock", "a");
 
         await().atMost(SOON).until(() -> ask(caller, "/shop/").equals("b"));
+    }
+
+    @Test
+    void callsBelowTheContextPathOfTheInstance() throws IOException {
+        String gateway = "--spring.cloud.gateway.server.webflux.";
+        serve("a", "z1", "\"context-path\": \"/shop\"");
+        ConfigurableApplicationContext context = run(WebApplicationType.REACTIVE, gateway + "enabled=true",
+                gateway + "routes[0].id=all", gateway + "routes[0].uri=lb://stock",
+                gateway + "routes[0].predicates[0]=Path=/**");
+        RestClient blocking = context.getBean(RestClient.Builder.class).baseUrl("http://stock").build();
+        WebClient reactive = context.getBean(WebClient.Builder.class).baseUrl("http://stock").build();
+        WebClient routed = WebClient
+                .create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
+
+        Map.of("", "/shop/", "/a b?c=d e", "/shop/a%20b?c=d%20e", "/shop/items", "/shop/items", "/shopping",
+                "/shop/shopping")
+                .forEach((path, expected) -> {
+                    assertThat(blocking.get().uri(path).retrieve().body(String.class)).isEqualTo(expected);
+                    assertThat(ask(reactive, path)).isEqualTo(expected);
+                    assertThat(ask(routed, path)).isEqualTo(expected);
+                });
+    }
+
+    @Test
+    void leavesTheContextPathOutIfTold() throws IOException {
+        serve("a", "z1", "\"context-path\": \"/shop\"");
+        ConfigurableApplicationContext context = run(WebApplicationType.NONE,
+                "--roster.load-balancer.context-path.enabled=false");
+
+        assertThat(ask(context.getBean(WebClient.Builder.class).build(), "http://stock/items")).isEqualTo("/items");
     }
 
     @Test

@@ -7,9 +7,13 @@ import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -25,11 +29,14 @@ class RegistrationFactoryTest {
 
     private final MockEnvironment environment = new MockEnvironment().withProperty("spring.application.name", "orders");
 
+    private String roster = "http://roster.example.org:7400";
+    private boolean webServer = true;
+
     private RosterRegistration create(RosterRegistrationCustomizer... customizers) {
         try (InetUtils network = new FoundNetwork()) {
             return new RegistrationFactory(
                     Binder.get(environment).bindOrCreate("roster.discovery", RosterDiscoveryProperties.class),
-                    environment, network, List.of(customizers)).create();
+                    environment, network, List.of(customizers)).create(List.of(URI.create(roster)), webServer);
         }
     }
 
@@ -70,6 +77,37 @@ class RegistrationFactoryTest {
         assertThatThrownBy(() -> with("network-interface", "none9").create())
                 .isInstanceOf(InvalidConfigurationPropertyValueException.class)
                 .hasMessageContaining("roster.discovery.network-interface").hasMessageContaining("none9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.9, 192.0.2.9", "2001:db8::1, 2001:db8::1", "0.0.0.0, 192.0.2.7", "::, 192.0.2.7"})
+    void takesTheAddressThatTheWebServerIsBoundTo(String bound, String registered) {
+        environment.setProperty("server.address", bound);
+
+        assertThat(create().getHost()).isEqualTo(registered);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost", "::1"})
+    void registersLoopbackOnlyIfAskedForOrBesideRoster(String loopback) {
+        environment.setProperty("server.address", loopback);
+
+        assertThatThrownBy(this::create).hasMessageContainingAll("'" + loopback + "' from server.address",
+                "a loopback address", roster, "Set roster.discovery.host");
+        assertThat(new RegistrationFactoryTest().with("host", loopback).create().getHost()).isEqualTo(loopback);
+        roster = "http://[::1]:7400";
+        assertThat(create().getHost()).isEqualTo(loopback);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders_app, no URI takes it", "orders:8080, no URI takes it", "orders/x, no URI takes it",
+            "fe80::1%eth0, link-local", "fe80::1, link-local", "0.0.0.0, all addresses"})
+    void refusesAHostThatNobodyCanCallUnlessNothingIsRegistered(String host, String reason) {
+        assertThatThrownBy(() -> with("host", host).create())
+                .hasMessageContainingAll("'" + host + "' from roster.discovery.host", reason);
+
+        webServer = false;
+        assertThat(create().getPort()).isZero();
     }
 
     @Test
@@ -129,7 +167,8 @@ class RegistrationFactoryTest {
         environment.withProperty("server.servlet.context-path", "/shop");
 
         assertThat(create().getMetadata())
-                .isEqualTo(Map.of("management.context-path", "/shop/actuator", "spring-boot.version", BOOT));
+                .isEqualTo(Map.of("context-path", "/shop", "management.context-path", "/shop/actuator",
+                        "spring-boot.version", BOOT));
     }
 
     @Test

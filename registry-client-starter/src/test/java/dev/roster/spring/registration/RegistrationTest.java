@@ -14,6 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -70,6 +72,18 @@ class RegistrationTest {
         String path = "/api/v1/namespaces/default/services/orders/instances/127.0.0.1:" + port;
         assertThat(roster.calls()).filteredOn(call -> call.contains(path) && !call.endsWith("/heartbeat"))
                 .containsExactly("PUT " + path, "POST " + path + "/drain", "DELETE " + path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zone=z1, 127.0.0.1:8080", "instance-id=orders-1, orders-1", "instance-id=1, orders:1"})
+    void namesTheStreamThatIsOpenAlreadyAfterItsInstance(String property, String name, CapturedOutput log) {
+        run(WebApplicationType.NONE, Application.class, "--spring.config.import=roster:",
+                "--roster.discovery.port=8080",
+                "--roster.discovery." + property);
+
+        await().atMost(SOON).untilAsserted(() -> assertThat(roster.watches())
+                .anyMatch(watch -> watch.contains("\"subscriber\":\"" + name + "\"")));
+        assertThat(log.getOut()).doesNotContain("No changes are heard");
     }
 
     @Test
