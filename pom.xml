@@ -25,8 +25,10 @@
         <module>registry-server</module>
         <module>registry-test</module>
         <module>registry-client-starter</module>
+        <module>registry-client-starter-boot3</module>
         <module>config-samples</module>
         <module>benchmarks</module>
+        <module>system-tests/boot-lines</module>
         <module>system-tests</module>
     </modules>
 

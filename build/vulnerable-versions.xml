@@ -35,6 +35,14 @@
                 <!-- CVE-2023-2976: https://www.cvelogic.com/cve/CVE-2023-2976 -->
                 <exclude>com.google.guava:guava:(,32.0.1)</exclude>
             </excludes>
+            <!-- The ranges above are those of Spring Boot 4. The line of the starter for 3.5 has fixed releases of its own. -->
+            <includes>
+                <!-- The counterparts of 4.0.7 and 7.0.8: https://github.com/camunda/camunda/pull/55664 -->
+                <include>org.springframework.boot:spring-boot:[3.5.15,3.6)</include>
+                <include>org.springframework:spring-expression:[6.2.19,6.3)</include>
+                <!-- Comes with Spring Cloud. The page on Spring Security above names other modules only. -->
+                <include>org.springframework.security:spring-security-crypto:[6.5.11,6.6)</include>
+            </includes>
         </bannedDependencies>
     </rules>
 </enforcer>

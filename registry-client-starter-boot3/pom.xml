@@ -1,0 +1,116 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.roster</groupId>
+        <artifactId>roster-parent</artifactId>
+        <version>0.1.0</version>
+    </parent>
+
+    <artifactId>registry-client-starter-boot3</artifactId>
+    <name>Roster starter for Spring Boot 3.5</name>
+    <description>Spring Boot 3.5 starter: discovery, registration and configuration from Roster</description>
+
+    <properties>
+        <spring-boot.version>3.5.16</spring-boot.version>
+        <spring-cloud.version>2025.0.0</spring-cloud.version>
+        <roster.starter>${project.basedir}/../registry-client-starter/src/main</roster.starter>
+        <!-- The sources, and what they depend on, are checked in registry-client-starter. -->
+        <formatter.skip>true</formatter.skip>
+        <mdep.analyze.skip>true</mdep.analyze.skip>
+        <roster.errorprone>-XDroster.generated=true</roster.errorprone>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-commons</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-context</artifactId>
+        </dependency>
+        <!-- Used if the application has them -->
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-loadbalancer</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-gateway-server-webflux</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-webflux</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.integration</groupId>
+            <artifactId>spring-integration-core</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-testcontainers</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-docker-compose</artifactId>
+            <optional>true</optional>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <sourceDirectory>${project.build.directory}/generated-sources/boot3</sourceDirectory>
+        <resources>
+            <resource>
+                <directory>${roster.starter}/resources</directory>
+            </resource>
+        </resources>
+        <plugins>
+            <!-- The sources of registry-client-starter, with what differences.properties lists. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <version>3.2.0</version>
+                <executions>
+                    <execution>
+                        <phase>generate-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <delete dir="${project.build.sourceDirectory}"/>
+                                <copy todir="${project.build.sourceDirectory}">
+                                    <fileset dir="${roster.starter}/java"/>
+                                </copy>
+                                <replace dir="${project.build.sourceDirectory}" encoding="UTF-8"
+                                         replacefilterfile="${project.basedir}/differences.properties"/>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+</project>
