@@ -11,6 +11,7 @@ import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClients;
 import dev.roster.client.ApiCall;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import java.util.ArrayList;
@@ -125,6 +126,9 @@ record Catalog(Api api, String namespace) {
     static <T> Optional<T> ifVisible(Supplier<T> question) {
         try {
             return Optional.of(question.get());
+        } catch (RosterRejectedException e) {
+            // The call could not be made: no path carries a name such as "..".
+            return Optional.empty();
         } catch (RefusedException e) {
             if (isAboutTheQuestion(e)) {
                 return Optional.empty();

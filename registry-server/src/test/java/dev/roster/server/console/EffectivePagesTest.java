@@ -71,10 +71,10 @@ class EffectivePagesTest extends CatalogTest {
     @Test
     void keepsTheFormWhenANameIsImpossible() {
         for (String page : List.of("/effective", "/compare")) {
-            open(page + "?application=a/b");
+            open(page + "?application=..");
             assertThat(browser.status()).isEqualTo(400);
             assertThat(textOf(".refusal")).contains("application");
-            assertThat(browser.page().select("#application").val()).isEqualTo("a/b");
+            assertThat(browser.page().select("#application").val()).isEqualTo("..");
         }
     }
 

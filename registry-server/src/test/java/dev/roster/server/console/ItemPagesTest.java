@@ -65,6 +65,15 @@ class ItemPagesTest extends CatalogTest {
     }
 
     @Test
+    void opensWhateverAClientCallsItsApplication() {
+        publish("orders", "a: 1\n");
+        call("PUT", "/config-reports/odd", "{\"application\":\"..\",\"items\":[{\"name\":\"orders\"}]}");
+        open("/configs/orders");
+
+        assertThat(textOf("#clients tbody")).startsWith("None behind 1 odd");
+    }
+
+    @Test
     void showsNamesCommentsAndContentAsTheyAre() {
         String name = "n".repeat(128);
         String markup = "  a: <script>alert(1)</script></td></textarea>";
