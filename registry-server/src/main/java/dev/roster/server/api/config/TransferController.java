@@ -14,6 +14,7 @@ import dev.roster.server.config.transfer.ImportRuns;
 import dev.roster.server.config.transfer.SearchPaths;
 import dev.roster.server.config.transfer.SourceOptions;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -79,6 +80,7 @@ final class TransferController {
                 searchPaths == null ? null : SearchPaths.of(searchPaths), label);
         ImportOptions options = new ImportOptions(said, choice("conflict", conflict, ConflictChoice.values()), preview,
                 skipMalformed, comment).asChangeSet(changeSet);
+        nameInAudit(options);
         byte[] archive = body == null ? new byte[0] : body;
         return answer(runs.run(caller, id, progress -> imports.run(caller, where, archive, options, progress)));
     }
@@ -103,6 +105,7 @@ final class TransferController {
         NamespaceName source = new NamespaceName(from);
         ImportOptions options = new ImportOptions(SourceOptions.DEFAULT, choice(request.conflict()),
                 Boolean.TRUE.equals(request.preview()), false, request.comment()).asChangeSet(request.changeSet());
+        nameInAudit(options);
         return answer(runs.run(caller, null, progress -> imports.copy(caller, source, to, options, progress)));
     }
 
@@ -116,6 +119,15 @@ final class TransferController {
         response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
         response.setHeader("Content-Disposition", "attachment; filename=\"" + where + ".zip\"");
         export.writeTo(response.getOutputStream());
+    }
+
+    /** What publishes nothing must not read as an import in the audit log. */
+    private static void nameInAudit(ImportOptions options) {
+        if (options.preview()) {
+            AuditContext.rename("config.preview");
+        } else if (options.changeSet() != null) {
+            AuditContext.rename("config.create-change-set");
+        }
     }
 
     private static ResponseEntity<ConfigImportReport> answer(ImportReport report) {

@@ -2,7 +2,9 @@ package dev.roster.server.api.config;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.JsonNode;
 
 import dev.roster.api.Problem;
 import dev.roster.api.config.ConfigImportItem;
@@ -42,6 +44,17 @@ class TransferApiTest extends ServerTest {
     private HttpRequest.Builder bytes(String path, byte[] body) {
         return asAdmin(BASE + path).header("Content-Type", "application/octet-stream").method("POST",
                 BodyPublishers.ofByteArray(body));
+    }
+
+    @Test
+    void auditsNeitherPreviewsNorDraftsAsImports() {
+        send(bytes("import-audit/config-imports?preview=true", zip("orders.yml", "a: 1\n")));
+        send(json(asAdmin(BASE + "import-audit/config-copies"), "POST", "{\"from\":\"empty\",\"preview\":true}"));
+        send(bytes("import-audit/config-imports?changeSet=Moved", zip("orders.yml", "a: 1\n")));
+
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                read(send(asAdmin("/api/v1/audit?target=import-audit")), JsonNode.class).findValuesAsString("action"))
+                .containsExactlyInAnyOrder("config.preview", "config.preview", "config.create-change-set"));
     }
 
     @Test
