@@ -77,7 +77,7 @@ class ChangeSetController {
     String act(@PathVariable String ns, @PathVariable long id, @RequestParam(name = "do") String step,
             @RequestParam long number, @RequestParam(defaultValue = "") String item, Typed typed, ConsoleUser user,
             Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
-        ApiCall call = step.equals("remove") && item.matches("[A-Za-z0-9][\\w.-]*")
+        ApiCall call = step.equals("remove") && item.matches(Documents.NAME)
                 ? ApiCall.delete(SET + "/drafts/{item}", ns, id, item)
                 : ApiCall.post(SET + "/actions", ns, id).body(request(step, item, typed));
         try {

@@ -13,6 +13,9 @@ import org.springframework.http.HttpStatus;
  * Reads documents of a namespace to compare them. Secrets stay encrypted: a mask would hide from a reviewer that one has changed.
  */
 record Documents(String ns, Api api) {
+    /** Names of items, as far as it takes to put one that a form has sent into a path. */
+    static final String NAME = "[A-Za-z0-9][\\w.-]*";
+
     /** The latest versions that are looked through for the one before: staged ones lie between. */
     private static final int VERSIONS = 100;
 

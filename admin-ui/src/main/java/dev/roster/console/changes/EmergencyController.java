@@ -8,6 +8,7 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import java.util.List;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,6 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** What was published without review and waits for somebody who looks at it. */
@@ -37,6 +39,9 @@ class EmergencyController {
     @PostMapping
     String review(@PathVariable String ns, @RequestParam String item, @RequestParam long version,
             @RequestParam(defaultValue = "") String comment, Api api, RedirectAttributes redirect) {
+        if (!item.matches(Documents.NAME)) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+        }
         api.find(ApiCall.post("/namespaces/{namespace}/configs/{item}/versions/{version}/review", ns, item, version)
                 .body(new ReviewRequest(Forms.textOrNull(comment))), EmergencyPublication.class, "conflict")
                 .ifPresentOrElse(_ -> Flash.done(redirect, "emergencies.done", Long.toString(version), item),

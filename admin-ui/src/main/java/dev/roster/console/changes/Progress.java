@@ -93,8 +93,9 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
         return edits && is(Status.OPEN);
     }
 
+    /** Not while a draft has to be edited, which would drop the review. */
     public boolean asks() {
-        return writes() && !drafts.isEmpty();
+        return writes() && !drafts.isEmpty() && stale() == 0 && failing == 0;
     }
 
     public boolean approves() {

@@ -39,7 +39,7 @@ class ReplaceController {
     private static final String SETS = "/namespaces/{namespace}/change-sets";
 
     /** An item and the version of it that the preview showed. */
-    private static final Pattern CHOSEN = Pattern.compile("([A-Za-z0-9][\\w.-]*)@(\\d{1,18})");
+    private static final Pattern CHOSEN = Pattern.compile("(" + Documents.NAME + ")@(\\d{1,18})");
 
     /**
      * What is asked for.

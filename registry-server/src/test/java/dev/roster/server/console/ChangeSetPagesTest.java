@@ -1,5 +1,6 @@
 package dev.roster.server.console;
 
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
@@ -68,7 +69,7 @@ class ChangeSetPagesTest extends ChangesTest {
         act("request_review");
         signInAs("editor");
         open("/changes/1");
-        push("Reject");
+        push("Reject", Map.of("comment", "Too long.\nTry 6s."));
         assertThat(shown(".verdict")).startsWith("changes-editor has rejected it.");
         browser.click("Reopen to edit…");
         push("Reopen 1 draft");
@@ -93,7 +94,7 @@ class ChangeSetPagesTest extends ChangesTest {
 
         assertThat(shown(".verdict")).startsWith("1 draft has to be brought up to date first.");
         assertThat(shown(".draft h2")).isEqualTo("orders cart");
-        assertThat(offered()).doesNotContain("Publish 2 items");
+        assertThat(offered()).doesNotContain("Publish 2 items", "Ask for review");
         assertThat(browser.link("Bring it up to date…").attr("href")).endsWith("/editor?item=orders&set=1");
         browser.click("Publish only this…");
         push("Publish 1 of 2 items");
@@ -181,7 +182,7 @@ class ChangeSetPagesTest extends ChangesTest {
         assertThat(shown("h2")).isEqualTo("Nothing waits for review");
         assertThat(stored("/configs/orders/versions")).contains("\"comment\":\"fine\"");
         open("/configs/orders/history");
-        assertThat(shown("tbody")).contains("Looked at by team-of-");
+        assertThat(shown("tbody")).contains("Looked at by " + namespace);
         open("/changes");
         assertThat(shown(".band")).isEmpty();
     }
@@ -214,6 +215,35 @@ class ChangeSetPagesTest extends ChangesTest {
         assertThat(browser.rows("#sets")).hasSize(1);
         open("/changes?q=mail");
         assertThat(shown(".empty h2")).isEqualTo("None of these contains “mail”");
+    }
+
+    @Test
+    void namesADraftThatALaterSchemaRefuses() {
+        call("PUT", "/configs/orders/schema", """
+                {"schema":"{\\"properties\\":{\\"timeout\\":{\\"const\\":\\"5s\\"}}}"}""");
+        signInAsAdmin();
+        open("/changes/1");
+
+        assertThat(shown("#missing")).contains("1 draft fails its checks");
+        assertThat(shown(".draft .list")).contains("timeout");
+        assertThat(offered()).contains("Edit the draft").doesNotContain("Publish 1 item");
+    }
+
+    @Test
+    void leadsToItsGrayReleaseWhichSaysWhyItRolledBack() {
+        change("POST", "/configs/orders/gray-releases", 1, "{'changeSet':1,'steps':[{'instances':['a']}]}");
+        call("PUT", "/config-reports/a",
+                """
+                {"items":[{"name":"orders","fetchedVersion":2,"appliedVersion":1,"errors":[{"message":"too long"}]}]}""");
+        Awaitility.await().atMost(PATIENCE)
+                .until(() -> stored("/configs/orders/gray-releases/2").contains("rolled_back"));
+        signInAsAdmin();
+        open("/changes/1");
+        assertThat(shown(".verdict")).isEqualTo("It has become a gray release: orders 2 · Rolled back");
+
+        browser.click("orders 2");
+
+        assertThat(shown(".verdict")).startsWith("It rolled back by itself: 1 client had errors");
     }
 
     @Test

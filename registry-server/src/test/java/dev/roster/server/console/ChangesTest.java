@@ -31,10 +31,7 @@ abstract class ChangesTest extends ConsoleTest {
 
     /** Goes on in a new browser, as somebody who may edit one item and see nothing else. */
     protected final void signInAsEditorOf(String item) {
-        String name = user("team-of-" + namespace, "none");
-        call("PUT", "/grants/user:" + name,
-                "{\"grants\":[{\"role\":\"editor\",\"kind\":\"items\",\"name\":\"" + item + "\"}]}");
-        browser = newBrowser().signIn(name);
+        browser = newBrowser().signIn(userWith("{\"role\":\"editor\",\"kind\":\"items\",\"name\":\"" + item + "\"}"));
     }
 
     protected final String shown(String selector) {

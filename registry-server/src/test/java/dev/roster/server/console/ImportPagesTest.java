@@ -31,7 +31,7 @@ class ImportPagesTest extends ChangesTest {
 
         push("Preview again", Map.of("encoding", "windows-1252"));
         assertThat(browser.page().select("#encoding").val()).isEqualTo("windows-1252");
-        assertThat(browser.rows("#entries")).extracting(row -> row.get(2)).containsExactly("Cannot be read",
+        assertThat(browser.rows("#entries")).extracting(row -> row.get(1)).containsExactly("Cannot be read",
                 "Exists, differs", "New", "Left out");
         assertThat(shown("#entries")).contains("line 2:", "YAML windows-1252", "data id cart.yaml");
         assertThat(stored("/configs/orders")).contains("a: 1");
