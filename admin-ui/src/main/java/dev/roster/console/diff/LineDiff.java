@@ -91,6 +91,7 @@ public final class LineDiff {
         return last;
     }
 
+    /** Makes one row more than a page takes at most, which tells that the hunk is cut. */
     private List<Row> rows(int from, int first, int last, boolean paired) {
         List<Row> rows = new ArrayList<>();
         int at = from;
@@ -105,21 +106,21 @@ public final class LineDiff {
     }
 
     private void addSame(List<Row> rows, int from, int to, int shift) {
-        for (int i = from; i < to; i++) {
+        for (int i = from; i < to && rows.size() <= MAX_ROWS; i++) {
             rows.add(new Row(Row.Kind.SAME, side(before, i, null), side(after, i + shift, null)));
         }
     }
 
     private void addChange(List<Row> rows, Change change, boolean paired) {
         int pairs = Math.min(change.removed(), change.added());
-        for (int i = 0; i < change.removed(); i++) {
+        for (int i = 0; i < change.removed() && rows.size() <= MAX_ROWS; i++) {
             Line partner = i < pairs ? after.get(change.afterFrom() + i) : null;
             Row.Side old = side(before, change.beforeFrom() + i, partner);
             rows.add(paired && i < pairs
                     ? new Row(Row.Kind.CHANGED, old, addedSide(change, i))
                     : new Row(Row.Kind.REMOVED, old, null));
         }
-        for (int i = paired ? pairs : 0; i < change.added(); i++) {
+        for (int i = paired ? pairs : 0; i < change.added() && rows.size() <= MAX_ROWS; i++) {
             rows.add(new Row(Row.Kind.ADDED, null, addedSide(change, i)));
         }
     }
