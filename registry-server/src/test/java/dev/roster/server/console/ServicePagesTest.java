@@ -1,8 +1,10 @@
 package dev.roster.server.console;
 
+import dev.roster.api.registry.Instance;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -158,11 +160,7 @@ class ServicePagesTest extends ConsoleTest {
         open("/dependencies");
         assertThat(shown(".empty h2")).isEqualTo("Nobody follows a service here");
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<InputStream> stream = client.send(json(asAdmin("/api/v1/watch"), "POST",
-                    "{\"subscriber\":\"checkout-7\",\"services\":[{\"name\":\"orders\",\"namespace\":\"" + namespace
-                            + "\"}]}")
-                    .build(),
-                    HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> stream = follow(client, ",\"subscriber\":\"checkout-7\"");
             try (InputStream _ = stream.body()) {
                 awaitSubscriber("Behind nothing yet");
                 send(json(
@@ -179,8 +177,27 @@ class ServicePagesTest extends ConsoleTest {
                         "Up");
                 browser.click("checkout");
                 assertThat(shown("#around")).isEqualTo("Nobody depends on checkout, which depends on 1 service");
+
+                open(ORDERS + "/actions/done?do=drain&revision=" + revision + "&at=" + drain("a"));
+                assertThat(shown(".verdict")).startsWith("Everybody knows");
+                try (InputStream _ = follow(client, "").body()) {
+                    await().untilAsserted(() -> assertThat(browser.open(browser.location()).select(".verdict").text())
+                            .startsWith("Subscribers: 1 is up to date. 1 does not say"));
+                }
             }
         }
+    }
+
+    private HttpResponse<InputStream> follow(HttpClient client, String more) throws Exception {
+        String wanted = "{\"services\":[{\"name\":\"orders\",\"namespace\":\"" + namespace + "\"}]" + more + "}";
+        return client.send(json(asAdmin("/api/v1/watch"), "POST", wanted).build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+    }
+
+    /** Returns when it was decided. */
+    private Instant drain(String id) {
+        call("PUT", ORDERS + "/instances/" + id + "/override", "{\"status\":\"draining\"}");
+        return read(send(here(ORDERS + "/instances/" + id)), Instance.class).override().at();
     }
 
     private void awaitSubscriber(String progress) {
