@@ -6,7 +6,9 @@ import dev.roster.api.config.ConfigVersion;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 
 /**
@@ -16,8 +18,8 @@ record Documents(String ns, Api api) {
     /** Names of items, as far as it takes to put one that a form has sent into a path. */
     static final String NAME = "[A-Za-z0-9][\\w.-]*";
 
-    /** The latest versions that are looked through for the one before: staged ones lie between. */
-    private static final int VERSIONS = 100;
+    /** The longest history that a namespace may keep. */
+    private static final int VERSIONS = 1000;
 
     /** Nothing if the item does not exist. */
     Optional<ConfigItem> current(String item) {
@@ -32,14 +34,16 @@ record Documents(String ns, Api api) {
                         ConfigItem.class).map(ConfigItem::content);
     }
 
-    /** What everybody had before a version. */
-    Optional<String> before(String item, long version) {
-        return api
-                .list(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, item).query("limit", VERSIONS),
-                        ConfigVersion.class)
-                .items().stream()
-                .filter(each -> each.version() < version && each.action() != ConfigVersion.Action.STAGED).findFirst()
-                .flatMap(each -> version(item, each.version()));
+    /** What everybody had when this was the newest version: empty text if the item did not exist. */
+    Optional<String> liveAt(String item, long version) {
+        if (version == 0) {
+            return Optional.of("");
+        }
+        ApiCall history = ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, item).query("limit",
+                VERSIONS);
+        return ifThere(() -> api.list(history, ConfigVersion.class).items()).orElse(List.of()).stream()
+                .filter(each -> each.version() <= version && each.action() != ConfigVersion.Action.STAGED).findFirst()
+                .flatMap(each -> version(item, each.action() == ConfigVersion.Action.DELETED ? 0 : each.version()));
     }
 
     /** Nothing if the draft was removed or published meanwhile. */
@@ -49,8 +53,12 @@ record Documents(String ns, Api api) {
     }
 
     private <T> Optional<T> find(ApiCall call, Class<T> type) {
+        return ifThere(() -> api.ask(call.query("secrets", "cipher"), type));
+    }
+
+    private static <T> Optional<T> ifThere(Supplier<T> answer) {
         try {
-            return Optional.of(api.ask(call.query("secrets", "cipher"), type));
+            return Optional.of(answer.get());
         } catch (RefusedException e) {
             if (e.status() == HttpStatus.NOT_FOUND.value()) {
                 return Optional.empty();

@@ -66,7 +66,7 @@ record DraftView(Draft draft, @Nullable DiffView diff, ConfigCheck check) {
             case PUBLISH -> documents.draft(set.id(), draft.name());
             case ROLL_BACK -> documents.version(draft.name(), Objects.requireNonNull(draft.toVersion()));
             case DELETE -> Optional.of("");
-            case UNDELETE -> documents.before(draft.name(), draft.baseVersion());
+            case UNDELETE -> documents.liveAt(draft.name(), draft.baseVersion() - 1);
         };
     }
 

@@ -3,11 +3,13 @@ package dev.roster.console.changes;
 import dev.roster.api.config.EmergencyPublication;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.client.ApiCall;
+import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -30,9 +32,20 @@ class EmergencyController {
                 .items();
     }
 
+    private static Optional<DiffView> difference(EmergencyPublication one, Documents documents) {
+        return documents.liveAt(one.name(), one.version() - 1).flatMap(
+                before -> documents.liveAt(one.name(), one.version())
+                        .map(after -> DiffView.between(before, after, false)));
+    }
+
+    /** The first of a page comes with what it changed. */
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(defaultValue = "0") int from, Api api, Model model) {
-        model.addAttribute("waiting", Slice.of(waiting(ns, api), from, CARDS));
+        Slice<EmergencyPublication> waiting = Slice.of(waiting(ns, api), from, CARDS);
+        model.addAttribute("waiting", waiting);
+        if (waiting.total() > 0) {
+            model.addAttribute("diff", difference(waiting.items().getFirst(), new Documents(ns, api)).orElse(null));
+        }
         return "console/changes/emergencies";
     }
 

@@ -188,6 +188,25 @@ class ChangeSetPagesTest extends ChangesTest {
     }
 
     @Test
+    void comparesAnEmergencyWithWhatWasLiveBefore() {
+        publish("cart", "size: 1\n");
+        change("POST", "/configs/orders/gray-releases", 1, "{'changeSet':1,'steps':[{'instances':['a']}]}");
+        change("POST", "/configs/orders/gray-releases/2/actions", 1, "{'action':'abort'}");
+        requireApprovals(1);
+        call("POST", "/config-changes",
+                """
+                {"emergency":"Payments are down","changes":[{"name":"cart","action":"delete","expectedVersion":1},
+                  {"name":"orders","action":"publish","expectedVersion":1,"format":"yaml","content":"timeout: 9s"}]}""");
+        signInAs("reader");
+        open("/emergencies");
+        assertThat(shown(".diff del")).isEqualTo("size: 1");
+
+        browser.click("What it changed");
+
+        assertThat(shown(".diff del")).isEqualTo("timeout: 5s");
+    }
+
+    @Test
     void offersEverybodyWhatTheyMayDo() {
         requireApprovals(1);
         act("request_review");
