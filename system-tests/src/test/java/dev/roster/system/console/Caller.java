@@ -5,6 +5,9 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 
@@ -37,6 +40,15 @@ record Caller(RosterClient client) {
 
     <T> List<T> list(String path, Class<T> entry) {
         return client.api().list(ApiCall.get(below(path)), entry).items();
+    }
+
+    byte[] download(String path) {
+        try (ByteArrayOutputStream bytes = new ByteArrayOutputStream()) {
+            client.api().download(ApiCall.get(below(path)), bytes);
+            return bytes.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void delete(String path) {

@@ -16,11 +16,15 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.PageRequest;
+import dev.roster.system.console.Chromium;
+import dev.roster.system.console.ConsoleBrowser;
 import dev.roster.test.RosterServerExtension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,11 +36,19 @@ class ConsoleIT {
     @RegisterExtension
     static final RosterServerExtension roster = new RosterServerExtension();
 
+    @AutoClose
+    private static Chromium chromium;
+
+    @BeforeAll
+    static void startChromium() {
+        chromium = new Chromium();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void publishesAndShowsTheDifferenceInTheHistory(boolean script) {
         String item = script ? "orders" : "orders-noscript";
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), script)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
             console.publish(item, true, "greeting:\n  text: Hello\n", "first");
             console.publish(item, false, "greeting:\n  text: Good evening\n", "evening");
@@ -56,18 +68,12 @@ class ConsoleIT {
 
     @Test
     void saysWhereADocumentIsWrongAndKeepsTheText() {
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), true)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.signIn("admin", roster.adminPassword());
             console.edit("broken", true, "a: 1\nb: [1\n", "");
 
-            console.press("Review changes");
+            console.press("Check and compare");
 
-            // What the server refuses is told at the latest when it is published.
-            var publish = console.page().getByRole(AriaRole.BUTTON,
-                    new Page.GetByRoleOptions().setName("Publish").setExact(true));
-            if (publish.count() > 0) {
-                publish.click();
-            }
             assertThat(console.page().locator("#content-error")).containsText("Line ");
             assertThat(console.page().locator("textarea#content")).hasValue("a: 1\nb: [1\n");
         }
@@ -76,7 +82,7 @@ class ConsoleIT {
 
     @Test
     void givesATokenTheRightToReadSecrets() {
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), true)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/users/admin");
             console.page().getByLabel("May read the secrets of").selectOption("SOME");
@@ -99,7 +105,7 @@ class ConsoleIT {
     void givesATeamItsNamespace(boolean script) {
         String eve = script ? "eve" : "eve-noscript";
         roster.client().security().putUser(eve, new UserRequest(Role.NONE, "correct horse battery"));
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), script)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/ns/payments/access");
             console.page().locator("#name").fill(eve);
@@ -110,15 +116,15 @@ class ConsoleIT {
             assertThat(console.page().locator("table")).containsText("orders-*");
             console.screenshot("access-" + script);
         }
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), script)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn(eve, "correct horse battery");
             assertThat(console.page()).hasURL(Pattern.compile("/console/ns/payments$"));
-            assertThat(console.page().locator("nav")).not().containsText("Access");
+            assertThat(console.page().locator("nav.nav")).not().containsText("Access");
 
             console.open("/console/ns/payments/editor?name=stock");
             assertThat(console.page().locator("main")).containsText("Editor on the item stock");
         }
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), script)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/ns/payments/access/user:" + eve);
             console.page().getByText("Take away").click();
@@ -129,7 +135,7 @@ class ConsoleIT {
 
     @Test
     void givesAnApplicationATokenOfItsOwn() {
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), false)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), false)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/ns/default/applications");
             console.page().getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("billing");
@@ -152,7 +158,7 @@ class ConsoleIT {
 
     @Test
     void refusesAWrongPassword() {
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), true)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.signIn("admin", "not the password");
 
             assertThat(console.page().getByRole(AriaRole.ALERT)).containsText("wrong");
@@ -164,7 +170,7 @@ class ConsoleIT {
         roster.client().registry().register("inventory", "inventory-1",
                 new InstanceRegistration("10.0.0.7", 8081, false,
                         Duration.ofHours(1), "zone-a", Map.of("version", "1.4.2")));
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), true)) {
+        try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.open("/console");
             assertAccessible(console, "sign-in");
             console.signIn("admin", roster.adminPassword());

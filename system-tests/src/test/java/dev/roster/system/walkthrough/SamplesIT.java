@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
+import dev.roster.system.console.Chromium;
+import dev.roster.system.console.ConsoleBrowser;
 import dev.roster.test.RosterServerExtension;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,7 +57,7 @@ class SamplesIT {
                 .untilAsserted(() -> assertThat(orders.get("/orders/book")).startsWith("200 ").contains("book"));
         assertThat(orders.get("/greeting")).isEqualTo("200 Hello from Roster");
 
-        try (ConsoleBrowser console = new ConsoleBrowser(roster.address(), true)) {
+        try (Chromium chromium = new Chromium(); ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.signIn("admin", roster.adminPassword());
             console.publish("orders", false, "greeting:\n  text: Changed in the console\n", "by a person");
         }

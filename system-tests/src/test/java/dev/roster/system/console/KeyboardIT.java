@@ -1,0 +1,89 @@
+package dev.roster.system.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.roster.system.console.CompanyConsole.PRODUCTION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** The console without a pointer: shortcuts, rows, and the hits that appear below the search field. */
+@ResourceLock(CompanyConsole.LOCK)
+class KeyboardIT {
+    @RegisterExtension
+    static final CompanyConsole company = new CompanyConsole();
+
+    private final ConsoleBrowser console = company.visit("orders-lead", PRODUCTION, true);
+    private final Page page = console.page();
+
+    @Test
+    void goesFromTheOverviewToThePreviewOfADrain() {
+        keys("g", "s");
+        page.waitForURL(PRODUCTION + "/services");
+        keys("j", "j", "j", "k", "Enter");
+        page.waitForURL(PRODUCTION + "/services/orders");
+        keys("j", "x", "j", "x");
+        assertThat(console.field("Choose orders-10")).isChecked();
+        tabTo(console.button("Drain…"));
+        keys("Enter");
+
+        assertThat(console.button("Drain 2 instances")).isVisible();
+    }
+
+    @Test
+    void filtersAListAndTakesNoShortcutsWhileOneTypes() {
+        console.open(PRODUCTION + "/services");
+
+        keys("f");
+        page.keyboard().type("g-export\n");
+
+        assertThat(console.row("accounts-api")).hasCount(0);
+        assertThat(console.row("billing-export")).isVisible();
+        assertThat(console.row("catalog-export")).isVisible();
+    }
+
+    @Test
+    void showsHitsWhileOneTypesAndOpensTheChosenOne() {
+        Locator hits = page.getByRole(AriaRole.LISTBOX).getByRole(AriaRole.OPTION);
+        keys("/");
+        page.keyboard().insertText("POOL-size");
+        assertThat(hits.first()).containsText("maximum-pool-size");
+        keys("Escape");
+        assertThat(hits).hasCount(0);
+
+        keys("/");
+        page.keyboard().insertText("l-RELAY");
+        assertThat(hits.first()).containsText("mail-relay");
+        keys("ArrowDown", "Enter");
+
+        assertThat(page).hasURL(PRODUCTION + "/services/mail-relay");
+    }
+
+    @Test
+    void takesNoShortcutsOnceTheyAreSwitchedOff() {
+        console.open("/console/account");
+        console.press("Shortcuts are on");
+        console.open(PRODUCTION + "/services");
+
+        keys("j", "f", "/", "Tab");
+
+        assertThat(page.getByText("Skip to content")).isFocused();
+    }
+
+    private void keys(String... keys) {
+        for (String key : keys) {
+            page.keyboard().press(key);
+        }
+    }
+
+    private void tabTo(Locator target) {
+        for (int tabs = 0; tabs < 50 && target.and(page.locator(":focus")).count() == 0; tabs++) {
+            keys("Tab");
+        }
+        assertThat(target).isFocused();
+    }
+}
