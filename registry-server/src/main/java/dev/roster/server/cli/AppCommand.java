@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes an application known to a running server, and says what to add to its configuration. */
-@Command(name = "app", description = "Makes a token for an application, and says what to add to its application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
+@Command(name = "app", description = "Makes a token for an application, and says what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
 final class AppCommand implements Callable<String> {
     @Mixin
     private final ServerConnection server = new ServerConnection();
@@ -36,6 +36,9 @@ final class AppCommand implements Callable<String> {
     @Option(names = "--ttl", paramLabel = "TIME", description = "How long the token is valid, such as P90D; a year if nothing is given.")
     private String ttl = "P365D";
 
+    @Option(names = "--renewable-for", paramLabel = "TIME", description = "How long the application may renew it, such as P730D; never if nothing is given.")
+    private @Nullable String renewableFor;
+
     @Option(names = "--file", paramLabel = "FILE", description = "Where to write the token; NAME.token if nothing is given.")
     private @Nullable String file;
 
@@ -45,16 +48,31 @@ final class AppCommand implements Callable<String> {
         if (Files.exists(target)) {
             throw new Refused("There is a file " + target + " already. Remove it, or name another with --file=….");
         }
+        if (!Files.isDirectory(target.resolveSibling("."))) {
+            throw new Refused("There is no folder " + target.getParent() + ". Make it, or name another with --file=….");
+        }
         String application = AccessCommand.path(namespace) + "/applications/" + name;
         Map<String, Object> settings = new HashMap<>();
         settings.put("profiles", profiles);
+        Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl));
+        token.put("renewableFor", renewableFor);
         try (InputStream _ = server.call("PUT", application, AccessCommand.JSON.writeValueAsString(settings));
                 InputStream answer = server.call("POST", application + "/tokens",
-                        AccessCommand.JSON.writeValueAsString(Map.of("description", name, "ttl", ttl)))) {
+                        AccessCommand.JSON.writeValueAsString(token))) {
             write(target, AccessCommand.JSON.readValue(answer.readAllBytes(), IssuedToken.class).secret());
         }
         return """
-                The token of %s is in %s. Add to application.yaml:
+                The token of %s is in %s. Keep it out of version control.
+
+                Add to pom.xml, with the BOMs of Roster and Spring Cloud (docs/start/quickstart.md has a whole pom):
+
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <!-- On Spring Boot 3.5: registry-client-starter-boot3 -->
+                    <artifactId>registry-client-starter</artifactId>
+                </dependency>
+
+                Add to application.yaml:
 
                 spring:
                   application:

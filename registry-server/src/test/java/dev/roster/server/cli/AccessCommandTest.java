@@ -6,6 +6,7 @@ import dev.roster.server.ServerTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,5 +89,23 @@ class AccessCommandTest extends ServerTest {
         assertThat(send(withToken(get("/api/v1/identity"), token)).body()).contains("default:cli-orders");
         assertThat(run("app", "cli-orders", "--file=" + file)).as("it is not replaced").isEqualTo(1);
         assertThat(Files.readString(file).strip()).isEqualTo(token);
+    }
+
+    @Test
+    void makesATokenThatItsApplicationCanRenew() throws IOException {
+        Path file = directory.resolve("cli-billing.token");
+
+        assertThat(run("app", "cli-billing", "--ttl=P30D", "--renewable-for=P730D", "--file=" + file)).isZero();
+
+        String token = Files.readString(file).strip();
+        assertThat(send(withToken(get("/api/v1/tokens/current/renewal").POST(BodyPublishers.noBody()), token)).body())
+                .contains("\"secret\"");
+    }
+
+    @Test
+    void makesNoApplicationIfThereIsNoFolderForItsToken() throws IOException {
+        assertThat(run("app", "cli-lost", "--file=" + directory.resolve("missing/token"))).isEqualTo(1);
+
+        assertThat(send(asAdmin("/api/v1/namespaces/default/applications")).body()).doesNotContain("cli-lost");
     }
 }
