@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>dev.roster</groupId>
@@ -11,6 +12,16 @@
 
     <name>Roster</name>
     <description>Service registry and configuration center for Spring teams</description>
+    <!-- Every published pom takes these from here. -->
+    <url>https://roster.dev</url>
+    <scm child.scm.url.inherit.append.path="false">
+        <url>${project.url}</url>
+    </scm>
+    <developers>
+        <developer>
+            <name>The Roster authors</name>
+        </developer>
+    </developers>
     <licenses>
         <license>
             <name>Apache License, Version 2.0</name>
@@ -19,6 +30,7 @@
     </licenses>
 
     <modules>
+        <module>roster-bom</module>
         <module>registry-api</module>
         <module>registry-client</module>
         <module>admin-ui</module>
@@ -42,6 +54,11 @@
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- Reproducible archives: every entry carries this time. -->
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+
+        <!-- True in modules that users don't need: they are neither installed nor deployed. -->
+        <roster.unpublished>false</roster.unpublished>
+        <maven.install.skip>${roster.unpublished}</maven.install.skip>
+        <maven.deploy.skip>${roster.unpublished}</maven.deploy.skip>
 
         <!-- Boot and Cloud move together: see docs/internals/decisions/0002-versions.md. -->
         <spring-boot.version>4.2.0</spring-boot.version>
@@ -72,6 +89,7 @@
 
         <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
         <exec-plugin.version>3.6.2</exec-plugin.version>
+        <flatten-plugin.version>1.8.0</flatten-plugin.version>
         <formatter-plugin.version>2.29.0</formatter-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
@@ -80,7 +98,9 @@
         <maven-enforcer-plugin.version>3.6.3</maven-enforcer-plugin.version>
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
+        <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
+        <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
         <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
         <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
 
@@ -655,10 +675,97 @@
                     <trimStackTrace>false</trimStackTrace>
                 </configuration>
             </plugin>
+
+            <!-- A published pom has no parent and manages no version of others, so the application's own Boot decides them. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <version>${flatten-plugin.version}</version>
+                <configuration>
+                    <skip>${roster.unpublished}</skip>
+                    <flattenMode>ossrh</flattenMode>
+                    <outputDirectory>${project.build.directory}</outputDirectory>
+                    <flattenedPomFilename>published.pom</flattenedPomFilename>
+                    <pomElements>
+                        <profiles>remove</profiles>
+                    </pomElements>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>published-pom</id>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- So nobody needs this pom itself. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-install-plugin</artifactId>
+                <inherited>false</inherited>
+                <configuration>
+                    <skip>true</skip>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-deploy-plugin</artifactId>
+                <inherited>false</inherited>
+                <configuration>
+                    <skip>true</skip>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <!-- Sources and Javadoc beside the jars, for 'bin/roster install'. -->
+        <profile>
+            <id>packages</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>${maven-source-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>${maven-javadoc-plugin.version}</version>
+                        <configuration>
+                            <doclint>all,-missing</doclint>
+                            <quiet>true</quiet>
+                            <use>false</use>
+                            <detectJavaApiLink>false</detectJavaApiLink>
+                            <detectOfflineLinks>false</detectOfflineLinks>
+                            <!-- They would add 4 MB to each jar. -->
+                            <additionalOptions>--no-fonts</additionalOptions>
+                            <additionalJOptions>
+                                <option>-J-XX:TieredStopAtLevel=1</option>
+                                <option>-J-XX:+UseSerialGC</option>
+                            </additionalJOptions>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- Rivals that benchmarks run beside ours, each with a class path of its own; no other build needs them. -->
         <profile>
             <id>rivals</id>

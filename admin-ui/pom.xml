@@ -11,10 +11,13 @@
     </parent>
 
     <artifactId>admin-ui</artifactId>
+    <name>Roster console</name>
     <description>Web console of Roster</description>
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
+        <!-- Users run it, and write no code against it. -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
     </properties>
 
     <dependencies>

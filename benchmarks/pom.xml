@@ -17,6 +17,7 @@
         <maven.compiler.release>25</maven.compiler.release>
         <benchmark>store.DurableWrites</benchmark>
         <benchmark.args/>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <dependencies>

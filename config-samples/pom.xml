@@ -17,6 +17,7 @@
     <properties>
         <!-- A sample lists starters, as an application does, not each library behind them. -->
         <mdep.analyze.skip>true</mdep.analyze.skip>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <modules>

@@ -11,6 +11,7 @@
     </parent>
 
     <artifactId>registry-api</artifactId>
+    <name>Roster API</name>
     <description>Wire records, identifiers and problem types of the Roster API</description>
 
     <dependencies>

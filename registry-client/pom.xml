@@ -11,6 +11,7 @@
     </parent>
 
     <artifactId>registry-client</artifactId>
+    <name>Roster client</name>
     <description>Plain Java client of Roster</description>
 
     <dependencies>

@@ -11,10 +11,13 @@
     </parent>
 
     <artifactId>registry-server</artifactId>
+    <name>Roster server</name>
     <description>The Roster server</description>
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
+        <!-- Users run it, and write no code against it. -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
     </properties>
 
     <dependencies>

@@ -11,6 +11,7 @@
     </parent>
 
     <artifactId>registry-test</artifactId>
+    <name>Roster test kit</name>
     <description>JUnit extension that starts Roster for tests</description>
 
     <dependencies>

@@ -15,6 +15,7 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <dependencies>
@@ -255,6 +256,12 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <systemPropertyVariables>
+                        <!-- Builds that tests start find the libraries of others here. -->
+                        <roster.local-repository>${settings.localRepository}</roster.local-repository>
+                    </systemPropertyVariables>
+                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -18,6 +18,7 @@
         <maven.compiler.release>25</maven.compiler.release>
         <!-- It lists what its manual tells to list. -->
         <mdep.analyze.skip>true</mdep.analyze.skip>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <dependencies>

@@ -16,6 +16,7 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <dependencies>

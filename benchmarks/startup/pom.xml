@@ -26,6 +26,7 @@
     <properties>
         <!-- A module here is a list of starters, as an application's is. -->
         <mdep.analyze.skip>true</mdep.analyze.skip>
+        <roster.unpublished>true</roster.unpublished>
     </properties>
 
     <build>

@@ -26,9 +26,16 @@ build() {
   fi
   mkdir -p "$state"
   : >"$stamp_file.started"
+  maven "$1" "$2" -pl "$2" -am package
+  mv "$stamp_file.started" "$stamp_file"
+}
+
+# maven NAME WHAT ARGUMENT…: runs Maven without tests and checks, and says how far it is. Ends the script if it fails.
+maven() {
   say "building $2 with the JDK at $jdk (the first time Maven also fetches libraries: some minutes)"
-  build_log=$state/build-$1.log
-  JAVA_HOME=$jdk ./mvnw -B -ntp -Dquick -pl "$2" -am package >"$build_log" 2>&1 &
+  build_log=$root/$state/build-$1.log
+  shift 2
+  JAVA_HOME=$jdk ./mvnw -B -ntp -Dquick "$@" >"$build_log" 2>&1 &
   build_pid=$!
   trap 'kill "$build_pid" 2>/dev/null; exit 130' INT
   trap 'kill "$build_pid" 2>/dev/null; exit 143' TERM HUP
@@ -44,7 +51,6 @@ build() {
     grep -F '[ERROR]' "$build_log" | head -n 12 >&2 || true
     fail "the build has failed (exit code $build_code); everything it said is in $build_log"
   fi
-  mv "$stamp_file.started" "$stamp_file"
   say "built in $(($(date +%s) - build_began)) s"
 }
 
@@ -57,7 +63,7 @@ show_progress() {
     # It may outlive the script for a moment, and must not keep open what that wrote to.
     sleep 1 >/dev/null 2>&1
     progress_seconds=$((progress_seconds + 1))
-    progress_module=$(sed -n 's/^\[INFO\] Building \([^ ]*\) .*\[\([0-9]*\/[0-9]*\)\]$/[\2] \1/p' "$2" | tail -n 1)
+    progress_module=$(sed -n 's/^\[INFO\] Building \(.*\) [0-9][^ ]*  *\[\([0-9]*\/[0-9]*\)\]$/[\2] \1/p' "$2" | tail -n 1)
     if [ "$progress_module" != "$progress_shown" ]; then
       progress_shown=$progress_module
       say "  $progress_shown"

@@ -29,14 +29,14 @@ final class LauncherProject implements AutoCloseable {
         copy("bin/roster");
         copy("pom.xml");
         copy("registry-server/jvm.options");
-        for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples")) {
+        for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages")) {
             copy("bin/lib/" + part + ".sh");
         }
         for (var module : List.of("registry-api", "registry-client", "admin-ui", "registry-server")) {
             write(module + "/src/main/java/Some.java", "class Some {}");
         }
         script("mvnw", """
-                echo build >>builds
+                echo "$*" >>builds
                 if [ -f broken ]; then
                   echo '[ERROR] broken on purpose'
                   exit 1

@@ -277,4 +277,30 @@ class LauncherTest {
         List.of(1, 2, 3).forEach(number -> cluster.awaitOutput("member-" + number + " | started with"));
         return cluster;
     }
+
+    @Test
+    void startsWithoutAnotherBuildAfterInstalling() {
+        project.write("exit-code", "0");
+
+        assertThat(project.run("install").output()).contains("Maven's local repository now has", "roster-bom");
+        assertThat(project.run("start").exitCode()).isZero();
+
+        assertThat(project.builds()).isEqualTo(1);
+    }
+
+    @Test
+    void installsIntoAFolderInsteadOfTheLocalRepository() {
+        assertThat(project.run("install", "our packages").output()).contains("/our%20packages</url>");
+
+        assertThat(project.read("builds")).contains("-Dmaven.install.skip", "/our%20packages deploy");
+    }
+
+    @Test
+    void refusesAWrongPlaceForPackagesBeforeItBuilds() {
+        assertThat(project.run("install", "--to=packages").exitCode()).isEqualTo(2);
+        assertThat(project.run("install", "one", "two").exitCode()).isEqualTo(2);
+        assertThat(project.run("install", "pom.xml").output()).contains("cannot write into the folder");
+
+        assertThat(project.builds()).isZero();
+    }
 }
