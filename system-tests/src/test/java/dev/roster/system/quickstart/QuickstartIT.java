@@ -1,0 +1,94 @@
+package dev.roster.system.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages in {@code docs/start} work as they stand, with the packages that {@code bin/roster install} publishes. */
+class QuickstartIT {
+    private static final List<String> LIBRARIES = List.of("registry-api", "registry-client", "registry-client-starter",
+            "registry-client-starter-boot3", "registry-test");
+
+    @TempDir
+    private Path folder;
+
+    /** JUnit would warn of each link into the shared repository. */
+    @AfterEach
+    void removeLinks() throws IOException {
+        try (Stream<Path> files = Files.walk(folder, 3)) {
+            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
+        }
+    }
+
+    @Test
+    void leadsToAnApplicationThatCallsAnother() throws Exception {
+        Workspace workspace = Workspace.prepare(folder);
+
+        try (Newcomer newcomer = new Newcomer(workspace)) {
+            newcomer.follow("docs/start/quickstart.md");
+        }
+
+        assertPackages(workspace.localRepository());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = Workspace.LONG_WAY, matches = "true", disabledReason = "builds the packages a second time")
+    void packagesWorkFromAFolder() throws Exception {
+        try (Newcomer newcomer = new Newcomer(Workspace.prepare(folder))) {
+            newcomer.follow("docs/start/packages.md");
+        }
+
+        assertPackages(folder.resolve("packages"));
+    }
+
+    private static void assertPackages(Path repository) throws IOException {
+        Path group = repository.resolve("dev/roster");
+        List<String> expected = Stream
+                .concat(LIBRARIES.stream(), Stream.of("roster-bom", "registry-server", "admin-ui")).toList();
+        assertThat(Workspace.list(group)).map(path -> path.getFileName().toString())
+                .containsExactlyInAnyOrderElementsOf(expected);
+
+        for (String artifact : expected) {
+            assertThat(file(group.resolve(artifact), ".pom")).content()
+                    .contains("\n  <name>Roster ", "\n  <description>", "\n  <url>", "<licenses>", "<developers>",
+                            "<scm")
+                    .doesNotContain("<parent>", "<repositories>", "<scope>import</scope>", "<scope>test</scope>");
+        }
+        String bom = Files.readString(file(group.resolve("roster-bom"), ".pom"));
+        assertThat(bom).doesNotContainPattern("<groupId>(?!dev\\.roster<)");
+        for (String library : LIBRARIES) {
+            Path artifact = group.resolve(library);
+            assertThat(bom).contains("<artifactId>" + library + "</artifactId>");
+            assertThat(file(artifact, ".pom")).content().doesNotContain("<dependencyManagement>", "${");
+            assertThat(entries(file(artifact, "-sources.jar"))).anyMatch(name -> name.matches("dev/roster/.*\\.java"));
+            assertThat(entries(file(artifact, "-javadoc.jar"))).anyMatch(name -> name.matches("dev/roster/.*\\.html"));
+        }
+        assertThat(entries(file(group.resolve("registry-server"), "-exec.jar")))
+                .contains("BOOT-INF/classes/openapi.yaml");
+    }
+
+    private static Path file(Path artifact, String ending) throws IOException {
+        try (Stream<Path> files = Files.walk(artifact)) {
+            return files.filter(file -> file.toString().endsWith(ending)).findAny()
+                    .orElseThrow(() -> new AssertionError(artifact + " has no file that ends with " + ending));
+        }
+    }
+
+    private static List<String> entries(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream().map(ZipEntry::getName).toList();
+        }
+    }
+}
