@@ -79,7 +79,7 @@ class ConsoleWeb implements WebMvcConfigurer {
             session.getCookie().setName("ROSTER_CONSOLE");
             session.getCookie().setHttpOnly(true);
             session.getCookie().setSameSite(Cookie.SameSite.STRICT);
-            factory.addServerCustomizers(new FormSize(MAX_FORM_BYTES));
+            factory.addServerCustomizers(new FormSize(MAX_FORM_BYTES), new PageCompression());
         };
     }
 }

@@ -3,6 +3,7 @@ package dev.roster.console.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.console.fake.PageTest;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,16 @@ class HeadersTest extends PageTest {
 
         browser.signIn("admin");
         assertThat(browser.header("Cache-Control")).isEqualTo("no-store");
+    }
+
+    @Test
+    void compressesPagesButNoAnswersToForms() {
+        browser.open("/console/sign-in");
+        browser.with("Accept-Encoding", "gzip").submit("form[action=/console/sign-in]", Map.of("username", "nobody"));
+        assertThat(browser.header("Content-Encoding")).isEmpty();
+
+        browser.get("/console/sign-in");
+        assertThat(browser.header("Content-Encoding")).isEqualTo("gzip");
     }
 
     @Test
