@@ -2,6 +2,7 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class OverviewPagesTest extends ConsoleTest {
@@ -55,6 +56,21 @@ class OverviewPagesTest extends ConsoleTest {
         assertThat(browser.page().select(".card-note").text()).startsWith("And 3 more.");
 
         assertThat(browser.click("few 2").select("h1").text()).isEqualTo("2 things need attention");
+    }
+
+    @Test
+    void leadsToAnAuditLogThatTakesNoPreviewForAChange() {
+        register("orders", "a", "");
+        publish("orders", "a: 1\n");
+        call("POST", "/instances/actions",
+                "{\"action\":\"remove\",\"service\":\"orders\",\"ids\":[\"a\"],\"preview\":true}");
+        signInAsAdmin();
+        open("");
+
+        assertThat(browser.link("All in the audit log").attr("href")).endsWith("/audit?namespace=" + namespace);
+        Awaitility.await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(send(asAdmin("/api/v1/audit?namespace=" + namespace)).body())
+                        .contains("instance.preview").doesNotContain("instance.bulk"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -79,6 +80,7 @@ final class OperatorController {
             String reason = request.reason();
             return done(caller, actions.applyToAll(caller, where, filter, action), reason == null ? "" : reason);
         }
+        AuditContext.rename("instance.preview");
         Changes changes = actions.preview(caller, where, filter, action);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(changes.revision()))
                 .body(RegistryRecords.changes(changes, true));
