@@ -25,7 +25,7 @@ class SearchPagesTest extends ConsoleTest {
         assertThat(browser.page().select("tbody th").eachText()).containsExactly("old-quokka-feed", "the-quokka",
                 "zoo:2", "zoo:3", "Quokka-1");
         assertThat(browser.page().select("mark").eachText()).hasSize(5).containsOnly("uokk");
-        assertThat(browser.link("zoo:3").attr("href")).isEqualTo("/console/ns/" + namespace + "/configs/zoo#L3");
+        assertThat(browser.link("zoo:3").attr("href")).isEqualTo("/console/ns/" + namespace + "/configs/zoo?line=3#L3");
         assertThat(browser.link("Edit").attr("href")).endsWith("/editor?item=the-quokka");
         assertThat(browser.open("/console/search/hits?q=UOKK").select("[role=option]")).hasSize(5);
     }
