@@ -1,6 +1,7 @@
 package dev.roster.console.problems;
 
 import dev.roster.api.Problem;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.layout.Shells;
@@ -56,6 +57,12 @@ class ProblemPages {
             default -> "failed";
         };
         return pageWithForm(new ProblemPage(kind, problem.status(), problem, null), request);
+    }
+
+    /** The client refuses to make a path of a name such as {@code ..}, before anything is asked. */
+    @ExceptionHandler
+    ModelAndView unaskable(RosterRejectedException e, HttpServletRequest request, HttpServletResponse response) {
+        return refused(new RefusedException(e.problem(), null, e), request, response);
     }
 
     @ExceptionHandler

@@ -38,12 +38,12 @@ class ProblemPagesTest extends PageTest {
             "503,overloaded,The server cannot answer right now"})
     void passesOnWhatTheServerSays(int status, String code, String title) {
         browser.signIn("reader");
-        server.failWith(FakeRoster.refused(status, code, "In the server's words.", Duration.ofSeconds(3)));
+        server.failWith(FakeRoster.refused(status, code, "In the server's <b>words</b>.", Duration.ofSeconds(3)));
         browser.open("/console/ns/default");
 
         assertThat(browser.status()).isEqualTo(status);
         assertThat(browser.page().select("h1").text()).isEqualTo(title);
-        assertThat(browser.page().select("q").text()).isEqualTo("In the server's words.");
+        assertThat(browser.page().select("q").text()).isEqualTo("In the server's <b>words</b>.");
     }
 
     @Test

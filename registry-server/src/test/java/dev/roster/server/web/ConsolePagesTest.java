@@ -44,11 +44,13 @@ class ConsolePagesTest extends ServerTest {
             List.of("lasting", "failing", "defined", "nobody"), "item",
             List.of("plain", "deleted", "restored", "gray", "promoted", "secret", "never"), "version",
             List.of("1", "2", "3", "99"), "user", List.of("admin", "nobody"), "name",
-            List.of("admin", "team", "nobody"), "id", List.of("0123456789abcdef"), "holder",
+            List.of("admin", "team", "nobody"), "id", List.of("0123456789abcdef", "1", "main"), "topic",
+            List.of("locks", "elections", "semaphores"),
+            "holder",
             List.of("user:admin", "group:team", "nobody"), "application", List.of("orders", "nobody"));
 
     private static final List<String> ODD_VALUES = List.of("", "x", "-1", "99999999999999999999", "%00", "%EF%BB%BF",
-            "a%2Fb", "%7Bx%7D", "yaml", "YAML", "x".repeat(3000));
+            "..", "a%2Fb", "%7Bx%7D", "yaml", "YAML", "x".repeat(3000));
 
     private final HttpClient browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
 
@@ -63,7 +65,8 @@ class ConsolePagesTest extends ServerTest {
 
         List<String> failed = new ArrayList<>();
         for (String page : pages()) {
-            for (String query : List.of("?from=1&to=2&name=gray&version=1", "?from=x&to=-1&page=x&cursor=%00&view=x")) {
+            for (String query : List.of("?from=1&to=2&name=gray&version=1",
+                    "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00")) {
                 HttpResponse<String> shown = open(get(page + query));
                 if (shown.statusCode() >= 500 || shown.body().contains("??")) {
                     failed.add(shown.statusCode() + " " + page + query);
@@ -74,7 +77,8 @@ class ConsolePagesTest extends ServerTest {
         }
 
         assertThat(failed).isEmpty();
-        assertThat(open(get("/console/ns/" + NAMESPACE + "/services/lasting")).body()).contains("until removed");
+        assertThat(open(get("/console/ns/" + NAMESPACE + "/services/lasting/instances/main")).body())
+                .contains("until removed");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/configs/promoted/history")).body())
                 .contains("Published after a gray release");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/access/who?role=READER&kind=ITEMS&things=ab")).body())
