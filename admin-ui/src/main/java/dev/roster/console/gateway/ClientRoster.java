@@ -2,21 +2,9 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.config.ConfigCheck;
-import dev.roster.api.config.ConfigImportReport;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.ConfigSummary;
-import dev.roster.api.config.ConfigVersion;
-import dev.roster.api.config.EffectiveConfig;
-import dev.roster.api.config.EmergencyPublication;
-import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
-import dev.roster.api.config.ReviewRequest;
-import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
-import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -35,11 +23,9 @@ import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
 import dev.roster.client.ApiCall;
-import dev.roster.client.ConfigOperations;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,93 +41,6 @@ record ClientRoster(RosterClient client) implements Roster {
     }
 
     @Override
-    public Page<ServiceSummary> listServices(String namespace, ListQuery query) {
-        return Calls.answer(() -> client.inNamespace(namespace).registry().list(page(query)));
-    }
-
-    @Override
-    public ServiceInstances getService(String namespace, String service) {
-        return Calls.answer(() -> client.inNamespace(namespace).registry().get(service));
-    }
-
-    @Override
-    public Page<ConfigSummary> listConfigs(String namespace, ListQuery query) {
-        return Calls.answer(() -> configs(namespace).list(page(query)));
-    }
-
-    @Override
-    public ConfigItem getConfig(String namespace, String item) {
-        return Calls.answer(() -> configs(namespace).get(item));
-    }
-
-    @Override
-    public ConfigItem getConfigForEditing(String namespace, String item) {
-        return Calls.answer(() -> configs(namespace).getForEditing(item));
-    }
-
-    @Override
-    public ConfigItem getConfigVersionForEditing(String namespace, String item, long version) {
-        return Calls.answer(() -> configs(namespace).versionForEditing(item, version));
-    }
-
-    @Override
-    public ConfigItem getConfigVersion(String namespace, String item, long version) {
-        return Calls.answer(() -> configs(namespace).version(item, version));
-    }
-
-    @Override
-    public Page<ConfigVersion> listConfigVersions(String namespace, String item, ListQuery query) {
-        return Calls.answer(() -> configs(namespace).versions(item, page(query)));
-    }
-
-    @Override
-    public ConfigCheck checkConfig(String namespace, String item, PublishRequest request) {
-        return Calls.answer(() -> configs(namespace).check(item, request));
-    }
-
-    @Override
-    public EffectiveConfig effectiveConfig(String namespace, String application, List<String> profiles, String prefix) {
-        return Calls.answer(() -> configs(namespace).effective(application, profiles, prefix));
-    }
-
-    @Override
-    public ConfigItem publish(String namespace, String item, PublishRequest request, long baseVersion) {
-        return Calls.answer(() -> baseVersion == 0
-                ? configs(namespace).create(item, request)
-                : configs(namespace).publish(item, baseVersion, request));
-    }
-
-    @Override
-    public ConfigItem rollBack(String namespace, String item, RollbackRequest request, long baseVersion) {
-        return Calls.answer(() -> configs(namespace).rollback(item, baseVersion, request));
-    }
-
-    @Override
-    public PublishRules publishRules(String namespace) {
-        return Calls.answer(() -> configs(namespace).publishRules());
-    }
-
-    @Override
-    public List<EmergencyPublication> emergencyPublications(String namespace) {
-        return Calls.answer(() -> configs(namespace).emergencyPublications());
-    }
-
-    @Override
-    public void review(String namespace, String item, long version, ReviewRequest request) {
-        Calls.answer(() -> configs(namespace).review(item, version, request));
-    }
-
-    @Override
-    public void deleteConfig(String namespace, String item, long baseVersion) {
-        Calls.tell(() -> configs(namespace).delete(item, baseVersion));
-    }
-
-    @Override
-    public ConfigImportReport importConfigs(String namespace, byte[] archive, Map<String, String> parameters) {
-        return Calls.answer(() -> configs(namespace).importArchive(archive, parameters));
-    }
-
-    @Override
     public Overview overview(String namespace, @Nullable String owner, int limit) {
         ApiCall call = ApiCall.get("/namespaces/{ns}/overview", namespace).query("owner", owner).query("limit", limit);
         return Calls.answer(() -> client.api().ask(call, Overview.class));
@@ -151,6 +50,11 @@ record ClientRoster(RosterClient client) implements Roster {
     public RecentChanges recentChanges(String namespace, int limit) {
         ApiCall call = ApiCall.get("/namespaces/{ns}/recent-changes", namespace).query("limit", limit);
         return Calls.answer(() -> client.api().ask(call, RecentChanges.class));
+    }
+
+    @Override
+    public PublishRules publishRules(String namespace) {
+        return Calls.answer(() -> client.inNamespace(namespace).configs().publishRules());
     }
 
     @Override
@@ -275,10 +179,6 @@ record ClientRoster(RosterClient client) implements Roster {
     @Override
     public void revokeOwnToken() {
         Calls.tell(() -> client.security().revokeCurrentToken());
-    }
-
-    private ConfigOperations configs(String namespace) {
-        return client.inNamespace(namespace).configs();
     }
 
     private static PageRequest page(ListQuery query) {

@@ -2,21 +2,9 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.config.ConfigCheck;
-import dev.roster.api.config.ConfigImportReport;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.ConfigSummary;
-import dev.roster.api.config.ConfigVersion;
-import dev.roster.api.config.EffectiveConfig;
-import dev.roster.api.config.EmergencyPublication;
-import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
-import dev.roster.api.config.ReviewRequest;
-import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
-import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -34,81 +22,17 @@ import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roster in the name of one user, as far as pages need it. Safe for concurrent use; every method blocks and throws
+ * Roster in the name of one user, as far as the frame, the overview and the pages about access need it; other pages take
+ * {@link Api}. Safe for concurrent use; every method blocks and throws
  * {@link RefusedException} or {@link ServerAwayException}.
  */
 public interface Roster {
 
     /** Names of the namespaces that hold anything, in order. */
     Page<String> listNamespaces();
-
-    /** Services by name. */
-    Page<ServiceSummary> listServices(String namespace, ListQuery query);
-
-    /** A service; refused with {@code service-not-found} when nothing is registered. */
-    ServiceInstances getService(String namespace, String service);
-
-    /** Configuration items by name, without their content. */
-    Page<ConfigSummary> listConfigs(String namespace, ListQuery query);
-
-    /** The current version; refused with {@code config-not-found} when there is none. */
-    ConfigItem getConfig(String namespace, String item);
-
-    /** The current version with its secrets encrypted, so that it can be changed and published again. */
-    default ConfigItem getConfigForEditing(String namespace, String item) {
-        return getConfig(namespace, item);
-    }
-
-    /** A version from the history with its secrets encrypted. */
-    default ConfigItem getConfigVersionForEditing(String namespace, String item, long version) {
-        return getConfigVersion(namespace, item, version);
-    }
-
-    /** A version from the history; refused with {@code version-not-found}. */
-    ConfigItem getConfigVersion(String namespace, String item, long version);
-
-    /** The history, newest first, also of a deleted item. The prefix of the query is not used. */
-    Page<ConfigVersion> listConfigVersions(String namespace, String item, ListQuery query);
-
-    /** What is to be said of a document; refused with {@code invalid-document} when it would not be taken. */
-    ConfigCheck checkConfig(String namespace, String item, PublishRequest request);
-
-    /** What an application with these profiles ends up with; names begin with a prefix, which may be empty. */
-    EffectiveConfig effectiveConfig(String namespace, String application, List<String> profiles, String prefix);
-
-    /**
-     * Publishes a version.
-     *
-     * @param baseVersion the version that it is to replace, 0 when the item must not exist yet; refused with
-     *     {@code version-mismatch} when another one is current
-     */
-    ConfigItem publish(String namespace, String item, PublishRequest request, long baseVersion);
-
-    /** Publishes an earlier version again; {@code baseVersion} as in {@link #publish}. */
-    ConfigItem rollBack(String namespace, String item, RollbackRequest request, long baseVersion);
-
-    /** What the namespace asks of whoever publishes in it. */
-    PublishRules publishRules(String namespace);
-
-    /** What was published without the review that the namespace asks for, and waits for somebody who looks at it. */
-    List<EmergencyPublication> emergencyPublications(String namespace);
-
-    /** Says that the user has looked at one of these; refused with {@code conflict} when somebody else has. */
-    void review(String namespace, String item, long version, ReviewRequest request);
-
-    /** Deletes the item, not its history; {@code baseVersion} as in {@link #publish}. */
-    void deleteConfig(String namespace, String item, long baseVersion);
-
-    /**
-     * Imports an archive, all of it or nothing.
-     *
-     * @param parameters what is said of it, by the names that the API has
-     */
-    ConfigImportReport importConfigs(String namespace, byte[] archive, Map<String, String> parameters);
 
     /**
      * What needs attention in a namespace, and what is under way.
@@ -120,6 +44,9 @@ public interface Roster {
 
     /** What has changed last in a namespace. */
     RecentChanges recentChanges(String namespace, int limit);
+
+    /** What the namespace asks of whoever publishes in it. */
+    PublishRules publishRules(String namespace);
 
     /** The cluster as the answering member sees it. */
     ClusterStatus cluster();

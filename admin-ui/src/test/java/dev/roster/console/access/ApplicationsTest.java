@@ -112,7 +112,7 @@ class ApplicationsTest extends PageTest {
     void deletesAfterAConfirmation() {
         as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
         browser.signIn("admin").open(PAGE + "/orders");
-        browser.click("Delete");
+        browser.click("Delete…");
         browser.press(browser.button("Delete application"), Map.of());
 
         assertThat(browser.notice()).isEqualTo("The application “orders” is deleted.");

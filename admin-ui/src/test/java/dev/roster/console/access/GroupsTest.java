@@ -96,7 +96,7 @@ class GroupsTest extends PageTest {
     void deletesAfterAConfirmation() {
         as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("mira"), 0L));
         browser.signIn("admin").open("/console/groups/payments");
-        browser.click("Delete");
+        browser.click("Delete…");
         assertThat(browser.page().select(".notice").text()).startsWith("Its member loses what only the group may.");
 
         browser.press(browser.button("Delete group"), Map.of());

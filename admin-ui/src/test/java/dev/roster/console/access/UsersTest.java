@@ -135,7 +135,7 @@ class UsersTest extends PageTest {
     @Test
     void deletesAfterAConfirmation() {
         browser.signIn("admin").open("/console/users/reader");
-        browser.click("Delete");
+        browser.click("Delete…");
         browser.press(browser.button("Delete user"), Map.of());
 
         assertThat(browser.notice()).isEqualTo("The user “reader” is deleted.");

@@ -1,31 +1,14 @@
 package dev.roster.console.fake;
 
-import static dev.roster.console.fake.FakeRoster.invalid;
 import static dev.roster.console.fake.FakeRoster.page;
 import static dev.roster.console.fake.FakeRoster.refused;
 
 import dev.roster.api.Page;
-import dev.roster.api.Problem;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.config.ConfigCheck;
-import dev.roster.api.config.ConfigFormat;
-import dev.roster.api.config.ConfigImportReport;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.ConfigSummary;
-import dev.roster.api.config.ConfigVersion;
-import dev.roster.api.config.ConfigVersion.Action;
-import dev.roster.api.config.EffectiveConfig;
-import dev.roster.api.config.EmergencyPublication;
-import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
-import dev.roster.api.config.ReviewRequest;
-import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.overview.RecentChanges;
-import dev.roster.api.registry.Instance;
-import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.registry.ValueCounts;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
@@ -44,14 +27,11 @@ import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
-import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.session.Rights;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,17 +44,6 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
     /** Answers those who have a role everywhere. */
     private <T> T call(Role needed, Supplier<T> answer) {
         return answer(needed, "everywhere", rights -> rights.mayEverywhere(needed), answer);
-    }
-
-    /** Answers those who have a role on a thing in a namespace. */
-    private <T> T call(Role needed, String namespace, Kind kind, String name, Supplier<T> answer) {
-        return answer(needed, "on " + kind.name().toLowerCase(Locale.ROOT) + "/" + name + " in namespace " + namespace,
-                rights -> rights.may(needed, namespace, kind, name), answer);
-    }
-
-    /** Answers those who have a role on any thing of a kind. */
-    private <T> T callForSome(Role needed, String namespace, Kind kind, Supplier<T> answer) {
-        return answer(needed, "in namespace " + namespace, rights -> rights.maySome(needed, namespace, kind), answer);
     }
 
     /** Answers the admins of a namespace. */
@@ -105,11 +74,6 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
     private <T> T change(Role needed, Supplier<T> answer) {
         interfere();
         return call(needed, answer);
-    }
-
-    private <T> T change(Role needed, String namespace, String item, Supplier<T> answer) {
-        interfere();
-        return call(needed, namespace, Kind.ITEMS, item, answer);
     }
 
     private Rights rights() {
@@ -144,201 +108,10 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
     @Override
     public Page<String> listNamespaces() {
         return answer(Role.READER, "somewhere", rights -> rights.highest() != Role.NONE, () -> {
-            TreeSet<String> names = new TreeSet<>(server.services.keySet());
-            names.addAll(server.items.keySet());
+            TreeSet<String> names = new TreeSet<>(server.namespaces);
             names.removeIf(name -> !rights().enter(name));
             return new Page<>(server.revision, List.copyOf(names), null);
         });
-    }
-
-    @Override
-    public Page<ServiceSummary> listServices(String namespace, ListQuery query) {
-        return callForSome(Role.READER, namespace, Kind.SERVICES, () -> page(server.revision,
-                server.services.getOrDefault(namespace, Map.of()).entrySet().stream()
-                        .filter(entry -> entry.getKey().startsWith(query.prefix())
-                                && rights().may(Role.READER, namespace, Kind.SERVICES, entry.getKey()))
-                        .map(entry -> new ServiceSummary(namespace, entry.getKey(), entry.getValue().size())).toList(),
-                query));
-    }
-
-    @Override
-    public ServiceInstances getService(String namespace, String service) {
-        return call(Role.READER, namespace, Kind.SERVICES, service, () -> {
-            Map<String, Instance> instances = server.services.getOrDefault(namespace, Map.of()).get(service);
-            if (instances == null || instances.isEmpty()) {
-                throw refused(404, "service-not-found", "No instance of " + service + ".", null);
-            }
-            return new ServiceInstances(namespace, service, server.revision, List.copyOf(instances.values()));
-        });
-    }
-
-    @Override
-    public Page<ConfigSummary> listConfigs(String namespace, ListQuery query) {
-        return callForSome(Role.READER, namespace, Kind.ITEMS,
-                () -> page(server.revision,
-                        server.items.getOrDefault(namespace, Map.of()).values().stream()
-                                .filter(item -> item.name.startsWith(query.prefix()) && item.current().isPresent()
-                                        && rights().may(Role.READER, namespace, Kind.ITEMS, item.name))
-                                .map(FakeItem::summary).toList(),
-                        query));
-    }
-
-    @Override
-    public ConfigItem getConfig(String namespace, String item) {
-        return call(Role.READER, namespace, Kind.ITEMS, item, () -> current(namespace, item));
-    }
-
-    @Override
-    public ConfigItem getConfigVersion(String namespace, String item, long version) {
-        return call(Role.READER, namespace, Kind.ITEMS, item,
-                () -> item(namespace, item).contents.stream().filter(each -> each.version() == version).findFirst()
-                        .orElseThrow(() -> refused(404, "version-not-found", "No version " + version + ".", null)));
-    }
-
-    @Override
-    public Page<ConfigVersion> listConfigVersions(String namespace, String item, ListQuery query) {
-        return call(Role.READER, namespace, Kind.ITEMS, item,
-                () -> page(server.revision, item(namespace, item).versions.reversed(), query));
-    }
-
-    @Override
-    public ConfigCheck checkConfig(String namespace, String item, PublishRequest request) {
-        return call(Role.READER, namespace, Kind.ITEMS, item, () -> {
-            check(item, request);
-            return server.remarks;
-        });
-    }
-
-    @Override
-    public EffectiveConfig effectiveConfig(String namespace, String application, List<String> profiles,
-            String prefix) {
-        return call(Role.READER, () -> {
-            if (server.effective == null) {
-                throw invalid("application", application, "the name of an application, as in the name of an item");
-            }
-            return server.effective;
-        });
-    }
-
-    @Override
-    public ConfigItem publish(String namespace, String item, PublishRequest request, long baseVersion) {
-        return change(Role.EDITOR, namespace, item, () -> {
-            check(item, request);
-            FakeItem known = server.items.computeIfAbsent(namespace, ns -> new TreeMap<>()).computeIfAbsent(item,
-                    name -> new FakeItem(namespace, name));
-            long present = known.current().map(ConfigItem::version).orElse(0L);
-            if (baseVersion > 0 && present == 0) {
-                throw refused(404, "config-not-found", "There is no " + item + ".", null);
-            }
-            checkVersion(present, baseVersion);
-            String reason = emergency(namespace, request.emergency());
-            return known.add(Action.PUBLISHED, request.format(), request.content(), request.comment(), null, me(),
-                    server.now(), ++server.revision, reason);
-        });
-    }
-
-    /** Returns why something need not be reviewed now, null if it never has to be. */
-    private @Nullable String emergency(String namespace, @Nullable String reason) {
-        if (!server.reviewed.contains(namespace)) {
-            return null;
-        }
-        if (reason == null) {
-            throw refused(409, "review-required", "Namespace " + namespace + " asks for review.", null);
-        }
-        if (!rights().may(Role.ADMIN, namespace)) {
-            throw refused(403, "forbidden", "Needs role ADMIN.", null);
-        }
-        return reason;
-    }
-
-    @Override
-    public PublishRules publishRules(String namespace) {
-        return callForSome(Role.READER, namespace, Kind.ITEMS,
-                () -> new PublishRules(server.reviewed.contains(namespace), 1, false, 0));
-    }
-
-    @Override
-    public List<EmergencyPublication> emergencyPublications(String namespace) {
-        return callForSome(Role.READER, namespace, Kind.ITEMS,
-                () -> server.items.getOrDefault(namespace, Map.of()).values().stream()
-                        .flatMap(item -> item.versions.stream()).map(ConfigVersion::emergency)
-                        .filter(one -> one != null && one.reviewedBy() == null).toList());
-    }
-
-    @Override
-    public void review(String namespace, String item, long version, ReviewRequest request) {
-        change(Role.EDITOR, () -> {
-            EmergencyPublication one = item(namespace, item).versions.get((int) version - 1).emergency();
-            if (one == null || one.reviewedBy() != null) {
-                throw refused(409, "conflict", "Version " + version + " does not wait for review.", null);
-            }
-            if (one.publishedBy().equals(me())) {
-                throw refused(409, "review-required", "Others have to review it.", null);
-            }
-            return item(namespace, item).review(version, me(), server.now(), request.comment());
-        });
-    }
-
-    private static void check(String item, PublishRequest request) {
-        if (!item.matches("[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?")) {
-            throw invalid("item", item, "letters, digits, '.', '_' and '-', 1 to 128 characters");
-        }
-        int flaw = request.content().indexOf("]]bad");
-        if (request.format() != ConfigFormat.TEXT && flaw >= 0) {
-            String before = request.content().substring(0, flaw);
-            int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
-            int column = flaw - before.lastIndexOf('\n');
-            Problem.Violation violation = new Problem.Violation("content", null, "a YAML document", line, column);
-            throw new RefusedException(FakeRoster.problem(400, "invalid-document",
-                    "Line %d, column %d: expected <block end>, but found ']'".formatted(line, column),
-                    List.of(violation)), null, null);
-        }
-    }
-
-    private static void checkVersion(long present, long base) {
-        if (present != base) {
-            throw refused(412, "version-mismatch", "Version " + present + " is current.", null);
-        }
-    }
-
-    @Override
-    public ConfigItem rollBack(String namespace, String item, RollbackRequest request, long baseVersion) {
-        return change(Role.EDITOR, namespace, item, () -> {
-            checkVersion(current(namespace, item).version(), baseVersion);
-            ConfigItem target = getConfigVersion(namespace, item, request.toVersion());
-            String reason = emergency(namespace, request.emergency());
-            return item(namespace, item).add(Action.ROLLED_BACK, target.format(), target.content(), request.comment(),
-                    target.version(), me(), server.now(), ++server.revision, reason);
-        });
-    }
-
-    @Override
-    public void deleteConfig(String namespace, String item, long baseVersion) {
-        change(Role.EDITOR, namespace, item, () -> {
-            checkVersion(current(namespace, item).version(), baseVersion);
-            return item(namespace, item).add(Action.DELETED, ConfigFormat.TEXT, "", null, null, me(), server.now(),
-                    ++server.revision, null);
-        });
-    }
-
-    private ConfigItem current(String namespace, String item) {
-        return item(namespace, item).current()
-                .orElseThrow(() -> refused(404, "config-not-found", "There is no " + item + ".", null));
-    }
-
-    private FakeItem item(String namespace, String item) {
-        FakeItem known = server.items.getOrDefault(namespace, Map.of()).get(item);
-        if (known == null) {
-            throw refused(404, "config-not-found", "There is no " + item + ".", null);
-        }
-        return known;
-    }
-
-    @Override
-    public ConfigImportReport importConfigs(String namespace, byte[] archive, Map<String, String> parameters) {
-        interfere();
-        return callForSome(Role.EDITOR, namespace, Kind.ITEMS,
-                () -> server.importer.bring(namespace, archive, parameters));
     }
 
     /** Of a namespace with nothing in it: pages about services and items are tested on a real server. */
@@ -354,6 +127,12 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
     public RecentChanges recentChanges(String namespace, int limit) {
         return answer(Role.READER, "in " + namespace, rights -> rights.enter(namespace),
                 () -> new RecentChanges(server.revision, Instant.EPOCH, List.of()));
+    }
+
+    @Override
+    public PublishRules publishRules(String namespace) {
+        return answer(Role.READER, "in " + namespace, rights -> rights.enter(namespace),
+                () -> new PublishRules(false, 1, false, 0));
     }
 
     @Override

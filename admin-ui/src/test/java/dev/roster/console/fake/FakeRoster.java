@@ -3,14 +3,6 @@ package dev.roster.console.fake;
 import dev.roster.api.Page;
 import dev.roster.api.Problem;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.config.ConfigCheck;
-import dev.roster.api.config.ConfigImportReport;
-import dev.roster.api.config.EffectiveConfig;
-import dev.roster.api.registry.Check;
-import dev.roster.api.registry.Instance;
-import dev.roster.api.registry.InstanceOverride;
-import dev.roster.api.registry.InstanceStatus;
-import dev.roster.api.registry.StatusSource;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Identity;
@@ -41,7 +33,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Roster server in memory, with users, roles, versions and revisions as the API has them, and with ways to fail. One lock
+ * A Roster server in memory, with users, tokens and grants as the API has them, and with ways to fail. One lock
  * guards everything.
  */
 public final class FakeRoster implements Gateway {
@@ -49,27 +41,19 @@ public final class FakeRoster implements Gateway {
     final Map<String, User> users = new TreeMap<>();
     final Map<String, String> passwords = new TreeMap<>();
     final Map<String, Token> tokens = new TreeMap<>();
-    final Map<String, Map<String, Map<String, Instance>>> services = new TreeMap<>();
-    final Map<String, Map<String, FakeItem>> items = new TreeMap<>();
     final List<String> revoked = new ArrayList<>();
 
-    /** Namespaces that ask for review. */
-    public final Set<String> reviewed = new HashSet<>();
+    /** Namespaces that hold something. */
+    public final Set<String> namespaces = new HashSet<>();
     final FakeGrants grants = new FakeGrants(this);
     final FakeUsers people = new FakeUsers(this);
     long revision = 1;
-    Importer importer = (namespace, archive, parameters) -> {
-        throw refused(400, "invalid-document", "The archive is no zip file", null);
-    };
     private int failures;
     private boolean open;
     private @Nullable RuntimeException failure;
     private @Nullable Runnable beforeChange;
     @Nullable
     ClusterStatus cluster;
-    ConfigCheck remarks = new ConfigCheck(true, List.of());
-    @Nullable
-    EffectiveConfig effective;
 
     /** Starts with one admin, {@code admin}/{@code correct horse battery}. */
     public FakeRoster(InstantSource clock) {
@@ -82,50 +66,6 @@ public final class FakeRoster implements Gateway {
         users.put(name, new User(name, role == Role.NONE ? null : role, clock.instant()));
         passwords.put(name, password);
         revision++;
-    }
-
-    /** Registers an instance. */
-    public synchronized void register(String namespace, String service, String id, String host, int port,
-            @Nullable String zone, Map<String, String> metadata) {
-        register(new Instance(namespace, service, id, host, port, port == 443, Duration.ofSeconds(30), zone, metadata,
-                clock.instant(), ++revision));
-    }
-
-    /** Registers an instance that lives until it is removed, and says nothing of itself. */
-    public synchronized void registerPersistent(String namespace, String service, String id, String host, int port) {
-        register(new Instance(namespace, service, id, host, port, false, null, null, Map.of(), clock.instant(),
-                ++revision));
-    }
-
-    /** Registers an instance that is not to be called. */
-    public synchronized void registerDown(String namespace, String service, String id, List<Check> checks,
-            @Nullable InstanceOverride override) {
-        StatusSource source = override == null ? StatusSource.CHECKED : StatusSource.OVERRIDDEN;
-        register(new Instance(namespace, service, id, "10.0.0.1", 8080, false, Map.of(), Duration.ofSeconds(30),
-                InstanceStatus.DOWN, source, clock.instant(), false, 0, null, null, null, List.of(), 1, Map.of(),
-                checks, override, null, clock.instant(), ++revision));
-    }
-
-    private void register(Instance instance) {
-        services.computeIfAbsent(instance.namespace(), ns -> new TreeMap<>())
-                .computeIfAbsent(instance.service(), name -> new TreeMap<>()).put(instance.id(), instance);
-    }
-
-    /** Removes every instance of a service. */
-    public synchronized void deregisterAll(String namespace, String service) {
-        revision++;
-        services.getOrDefault(namespace, new TreeMap<>()).remove(service);
-    }
-
-    /** What becomes of archives. */
-    @FunctionalInterface
-    public interface Importer {
-        ConfigImportReport bring(String namespace, byte[] archive, Map<String, String> parameters);
-    }
-
-    /** From now on archives are given to {@code wanted}. */
-    public synchronized void importBy(Importer wanted) {
-        importer = wanted;
     }
 
     /** From now on everything throws {@code wanted}; null ends it. */
@@ -151,16 +91,6 @@ public final class FakeRoster implements Gateway {
     /** What the cluster looks like; a single leader otherwise. */
     public synchronized void setCluster(ClusterStatus status) {
         cluster = status;
-    }
-
-    /** What is said of every document that is checked; nothing otherwise. */
-    public synchronized void setRemarks(ConfigCheck check) {
-        remarks = check;
-    }
-
-    /** What every application ends up with. */
-    public synchronized void setEffective(@Nullable EffectiveConfig config) {
-        effective = config;
     }
 
     /** Ids of the tokens that were revoked, in order. */

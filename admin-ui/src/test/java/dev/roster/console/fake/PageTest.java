@@ -1,8 +1,5 @@
 package dev.roster.console.fake;
 
-import dev.roster.api.config.ConfigFormat;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
 import dev.roster.console.ConsoleConfiguration;
 import dev.roster.console.browser.Browser;
@@ -49,11 +46,6 @@ public abstract class PageTest {
     /** Another browser, with cookies of its own. */
     protected Browser newBrowser() {
         return new Browser(port);
-    }
-
-    /** What somebody else publishes, past the console. */
-    protected ConfigItem publish(String name, String content, long base) {
-        return as("mira").publish("default", name, new PublishRequest(ConfigFormat.YAML, content, null), base);
     }
 
     /** The server as a user sees it, past the console. */

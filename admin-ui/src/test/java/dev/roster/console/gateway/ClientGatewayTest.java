@@ -9,6 +9,7 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Roster.ListQuery;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,8 @@ class ClientGatewayTest {
     private static final String ITEM = """
             {"namespace": "default", "name": "a", "format": "yaml", "content": "", "version": 2, "contentHash": "00",
             "publishedAt": "2026-11-21T09:00:00Z", "publishedBy": "mira", "revision": 7}""";
+    private static final ApiCall PUBLISH = ApiCall.put("/namespaces/default/configs/a")
+            .body(new PublishRequest(ConfigFormat.YAML, "", null));
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> browsers = new CopyOnWriteArrayList<>();
@@ -74,12 +77,12 @@ class ClientGatewayTest {
         body = "{\"revision\": 1, \"items\": []}";
 
         gateway.as(new AccessToken("rst_one")).listNamespaces();
-        gateway.as(new AccessToken("rst_two")).listServices("ns", new ListQuery("or", 10, "c/d"));
-        gateway.as(null).listServices("ns", new ListQuery("", 10, null));
+        gateway.as(new AccessToken("rst_two")).listApplications("ns", new ListQuery("", 10, "c/d"));
+        gateway.as(null).listApplications("ns", new ListQuery("", 10, null));
 
         assertThat(requests).containsExactly("GET /api/v1/namespaces Bearer rst_one - -",
-                "GET /api/v1/namespaces/ns/services?prefix=or&limit=10&cursor=c%2Fd Bearer rst_two - -",
-                "GET /api/v1/namespaces/ns/services?limit=10 null - -");
+                "GET /api/v1/namespaces/ns/applications?limit=10&cursor=c%2Fd Bearer rst_two - -",
+                "GET /api/v1/namespaces/ns/applications?limit=10 null - -");
     }
 
     @Test
@@ -111,11 +114,10 @@ class ClientGatewayTest {
     @Test
     void namesTheVersionThatAPublicationReplaces() {
         body = ITEM;
-        Roster roster = gateway.as(new AccessToken("rst_one"));
-        PublishRequest request = new PublishRequest(ConfigFormat.YAML, "", null);
+        Api api = gateway.api(new AccessToken("rst_one"));
 
-        roster.publish("default", "a", request, 1);
-        roster.publish("default", "a", request, 0);
+        api.tell(PUBLISH.replacing(1));
+        api.tell(PUBLISH.replacing(0));
 
         assertThat(requests).containsExactly("PUT /api/v1/namespaces/default/configs/a Bearer rst_one \"1\" -",
                 "PUT /api/v1/namespaces/default/configs/a Bearer rst_one - *");
@@ -125,7 +127,7 @@ class ClientGatewayTest {
     void passesARefusalOn() {
         problem(412, "version-mismatch");
 
-        assertThatThrownBy(() -> gateway.as(null).deleteConfig("default", "a", 1))
+        assertThatThrownBy(() -> gateway.api(null).tell(PUBLISH.replacing(1)))
                 .isInstanceOfSatisfying(RefusedException.class, e -> {
                     assertThat(e.status()).isEqualTo(412);
                     assertThat(e.is("version-mismatch")).isTrue();
@@ -157,9 +159,9 @@ class ClientGatewayTest {
     void saysThatAChangeMayHaveBeenMade() {
         status = -1;
 
-        assertThatThrownBy(() -> gateway.as(null).publish("default", "a",
-                new PublishRequest(ConfigFormat.YAML, "", null), 1)).isInstanceOfSatisfying(ServerAwayException.class,
-                        e -> assertThat(e.outcomeUnknown()).isTrue());
+        assertThatThrownBy(() -> gateway.api(null).tell(PUBLISH.replacing(1))).isInstanceOfSatisfying(
+                ServerAwayException.class,
+                e -> assertThat(e.outcomeUnknown()).isTrue());
     }
 
     @Test

@@ -101,7 +101,7 @@ class LayoutTest extends PageTest {
 
     @Test
     void switchesBetweenNamespacesAndStaysInTheArea() {
-        server.register("staging", "orders", "a", "h", 1, null, Map.of());
+        server.namespaces.add("staging");
         browser.signIn("admin").open("/console/ns/default/access");
 
         assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "staging");
@@ -121,13 +121,13 @@ class LayoutTest extends PageTest {
 
         assertThat(browser.location()).isEqualTo("/console/namespaces");
         assertThat(browser.notice()).startsWith("“<b>Not</b>” cannot be the name of a namespace");
-        assertThat(browser.page().select("main b")).isEmpty();
+        assertThat(browser.page().select(".notice b")).isEmpty();
     }
 
     @Test
     void leadsThoseWithGrantsAloneToWhatIsTheirs() {
-        server.register("shop", "orders", "a", "h", 1, null, Map.of());
-        server.register("stock", "items", "a", "h", 1, null, Map.of());
+        server.namespaces.add("shop");
+        server.namespaces.add("stock");
         server.addUser("eve", Role.NONE, "correct horse battery");
         as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.READER, Kind.SERVICES, "orders")), 0);
         as("admin").putGrants("tools", "user:eve", List.of(new Grant(Role.EDITOR, Kind.ITEMS, "probe-*")), 0);
