@@ -9,6 +9,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
+import dev.roster.console.session.Destination;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpSession;
 import java.time.Duration;
@@ -74,7 +75,7 @@ class AuditController {
                 throw e;
             }
             Flash.problem(redirect, "list.restarted");
-            return "redirect:/console/audit" + filter.query();
+            return "redirect:" + Destination.checked("/console/audit" + filter.query());
         }
         model.addAttribute("filter", filter).addAttribute("query", filter.query())
                 .addAttribute("facets", filter.facets()).addAttribute("days", days(entries, filter, locale))
@@ -91,7 +92,7 @@ class AuditController {
         if (result.intact()) {
             Flash.done(redirect, "audit.verified", result.last(), result.head());
         }
-        return "redirect:/console/audit" + filter.query();
+        return "redirect:" + Destination.checked("/console/audit" + filter.query());
     }
 
     private Verified verified(Api api, HttpSession session) {

@@ -20,17 +20,23 @@ public final class Destination {
     private static final Pattern PAGE = Pattern
             .compile("/console(?:/[\\w~:@$!*,=-][\\w.~:@$!*,=-]*)*+/?(?:\\?[!-\\[\\]-z~]*)?");
     private static final Pattern DETOUR = Pattern.compile("/console/(?:sign-|preferences).*");
+    /** A longer one may not fit into the header of a redirect. */
+    private static final int MAX_LENGTH = 4000;
 
     private Destination() {}
 
+    private static boolean isPage(String wanted) {
+        return wanted.length() <= MAX_LENGTH && PAGE.matcher(wanted).matches();
+    }
+
     /** {@code wanted} if it is a page of the console, else the start. */
     public static String checked(@Nullable String wanted) {
-        return wanted != null && PAGE.matcher(wanted).matches() && !DETOUR.matcher(wanted).matches() ? wanted : START;
+        return wanted != null && isPage(wanted) && !DETOUR.matcher(wanted).matches() ? wanted : START;
     }
 
     /** {@code wanted} if it is a page of the console, the sign-in page included, else the start. */
     public static String checkedForStrangers(@Nullable String wanted) {
-        return wanted != null && PAGE.matcher(wanted).matches() ? wanted : START;
+        return wanted != null && isPage(wanted) ? wanted : START;
     }
 
     /** The page from which {@code request} comes; the start if the browser does not say, or if that is the answer to a form like it. */
