@@ -3,6 +3,7 @@ package dev.roster.server.config.changeset;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemChange;
@@ -207,10 +208,19 @@ public final class ChangeSetPublisher {
             return Optional.of(publish(key, author, Set.of(), null, (view, set) -> requireDue(set, schedule)));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
+        } catch (VersionMismatchException e) {
+            return AuditContext.outside(() -> failed(key, seen, outdated(e)));
         } catch (ConfigException | ChangeSetException | AccessException | InvalidArgumentException
                 | SecretException e) {
             return AuditContext.outside(() -> failed(key, seen, e.getMessage()));
         }
+    }
+
+    private static String outdated(VersionMismatchException e) {
+        Long current = e.currentVersion();
+        String happened = current == null ? " was deleted" : " got version " + current;
+        return "Item " + e.item().name() + happened
+                + " after its draft was written. Bring the draft up to date, then publish or schedule it again.";
     }
 
     @FunctionalInterface

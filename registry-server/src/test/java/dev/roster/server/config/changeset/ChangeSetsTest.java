@@ -332,7 +332,8 @@ class ChangeSetsTest {
 
         ChangeSet failed = sets.get(READER, set.key());
         assertThat(failed.status()).isEqualTo(Status.OPEN);
-        assertThat(failed.failure()).isEqualTo("item default/a is at 1");
+        assertThat(failed.failure()).isEqualTo("Item a got version 1 after its draft was written. "
+                + "Bring the draft up to date, then publish or schedule it again.");
         assertThat(failed.drafts()).hasSize(1);
         assertThat(count("failed")).isEqualTo(1);
         assertUnchanged(scheduled::round);
