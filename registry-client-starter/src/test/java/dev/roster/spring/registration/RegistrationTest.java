@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.ApplicationRunner;
@@ -84,6 +88,15 @@ class RegistrationTest {
         await().atMost(SOON).untilAsserted(() -> assertThat(roster.watches())
                 .anyMatch(watch -> watch.contains("\"subscriber\":\"" + name + "\"")));
         assertThat(log.getOut()).doesNotContain("No changes are heard");
+    }
+
+    @Test
+    void readsATokenFileAboveTheWorkingDirectoryOnTomcat(@TempDir Path directory) throws IOException {
+        Path file = Path.of("").toAbsolutePath().relativize(Files.writeString(directory.resolve("token"), "rst_above"));
+
+        run(WebApplicationType.SERVLET, Application.class, "--roster.client.token-file=" + file);
+
+        await().atMost(SOON).until(() -> roster.tokens().contains("Bearer rst_above"));
     }
 
     @Test
