@@ -41,7 +41,18 @@ class ImportsController {
     String receive(@PathVariable String ns, ConsoleUser user, Rights rights, HttpServletRequest request, Model model,
             HttpServletResponse response, RedirectAttributes redirect) throws IOException {
         rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
-        Upload upload = Upload.read(request).orElse(null);
+        if (!uploads.takeTurn(user.name())) {
+            Upload.discard(request);
+            response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
+            model.addAttribute("flaw", "imports.flaw.busy");
+            return PAGE;
+        }
+        Upload upload;
+        try {
+            upload = Upload.read(request).orElse(null);
+        } finally {
+            uploads.endTurn(user.name());
+        }
         if (upload == null || upload.file().length == 0) {
             boolean large = request.getContentLengthLong() > Upload.MAX_BYTES;
             response.setStatus((large ? HttpStatus.CONTENT_TOO_LARGE : HttpStatus.BAD_REQUEST).value());

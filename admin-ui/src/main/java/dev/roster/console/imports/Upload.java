@@ -30,8 +30,7 @@ final class Upload {
     /** Nothing if the request is larger than the page takes, or no form with a file. */
     static Optional<Upload> read(HttpServletRequest request) throws IOException {
         if (request.getContentLengthLong() > MAX_BYTES) {
-            // A browser shows no answer before it has sent what it announced.
-            request.getInputStream().skip(MAX_DISCARDED_BYTES);
+            discard(request);
             return Optional.empty();
         }
         // A file stays in memory below the threshold, so that none is left behind.
@@ -49,6 +48,11 @@ final class Upload {
             // Jetty has an exception of its own for each flaw of a form.
             return Optional.empty();
         }
+    }
+
+    /** A browser shows no answer before it has sent what it announced. */
+    static void discard(HttpServletRequest request) throws IOException {
+        request.getInputStream().skip(MAX_DISCARDED_BYTES);
     }
 
     /** What the file was called where it came from. */

@@ -3,8 +3,10 @@ package dev.roster.console.imports;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,12 +21,15 @@ final class Uploads {
     /** With {@link Upload#MAX_BYTES} each, that is 64 MiB at most. */
     static final int MAX_FILES = 8;
 
+    /** Files that arrive at the same time. The container gathers them in memory, outside the server's budget for bodies. */
+    static final int MAX_ARRIVING = 4;
     static final Duration KEPT_FOR = Duration.ofMinutes(30);
 
     private record Kept(String id, Upload upload, Instant until) {}
 
     private final InstantSource clock;
     private final LinkedHashMap<String, Kept> byUser = new LinkedHashMap<>();
+    private final Set<String> sending = new HashSet<>();
 
     @Autowired
     Uploads(ObjectProvider<InstantSource> clock) {
@@ -33,6 +38,15 @@ final class Uploads {
 
     Uploads(InstantSource clock) {
         this.clock = clock;
+    }
+
+    /** Whether a file of this user may be read now, one at a time. If so, {@link #endTurn} must follow. */
+    synchronized boolean takeTurn(String user) {
+        return sending.size() < MAX_ARRIVING && sending.add(user);
+    }
+
+    synchronized void endTurn(String user) {
+        sending.remove(user);
     }
 
     /** Returns the id by which this user finds it again. */

@@ -16,6 +16,19 @@ class UploadsTest {
     private final Uploads uploads = new Uploads(clock);
 
     @Test
+    void letsFewFilesArriveAtOnceAndOneOfEachUser() {
+        for (int i = 0; i < Uploads.MAX_ARRIVING; i++) {
+            assertThat(uploads.takeTurn("team-" + i)).isTrue();
+            assertThat(uploads.takeTurn("team-" + i)).isFalse();
+        }
+        assertThat(uploads.takeTurn("orders-lead")).isFalse();
+
+        uploads.endTurn("team-0");
+
+        assertThat(uploads.takeTurn("orders-lead")).isTrue();
+    }
+
+    @Test
     void keepsTheLastFileOfAUserForThatUserAndForAWhile() {
         String first = uploads.keep("orders-lead", FILE);
         String second = uploads.keep("orders-lead", FILE);
