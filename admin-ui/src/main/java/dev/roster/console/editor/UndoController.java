@@ -31,8 +31,9 @@ class UndoController {
      *
      * @param base the version that its page showed as the last one
      * @param urgent whether to publish without review
+     * @param reopens whether its page warned that the change set loses its approvals
      */
-    record Confirmation(long base, @Nullable Boolean urgent) {}
+    record Confirmation(long base, @Nullable Boolean urgent, @Nullable Boolean reopens) {}
 
     @GetMapping("/rollback")
     ModelAndView previewRollback(@PathVariable String ns, @PathVariable String item, @RequestParam long to,
@@ -80,6 +81,9 @@ class UndoController {
         EditFlaw flaw = undo.possible() && form.base() == undo.base()
                 ? submissions.findFlaw(situation, undo.action(), step, urgent).orElse(null)
                 : EditFlaw.outdated("undo.stale");
+        if (flaw == null && situation.reopens() && !Boolean.TRUE.equals(form.reopens())) {
+            flaw = EditFlaw.outdated("undo.reopens");
+        }
         if (flaw == null) {
             try {
                 return submissions.submit(undo.item(), situation, undo.change(step), step, urgent, redirect);

@@ -2,6 +2,7 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.ConfigItem;
 import java.util.Map;
@@ -78,6 +79,23 @@ class UndoPagesTest extends EditingTest {
         press("go-urgent", Map.of("emergency", "Orders are refused"));
 
         assertThat(send(here("/emergency-publications")).body()).contains("Orders are refused");
+    }
+
+    @Test
+    void dropsNoApprovalWithoutAWarning() {
+        askForReview();
+        open("/configs/orders/delete");
+        press("go-DRAFT", Map.of("way", "DRAFT"));
+        open("/configs/orders/delete?set=1");
+        act(1, "request_review");
+        act(1, "approve");
+
+        press("go-DRAFT", Map.of("way", "DRAFT"));
+
+        assertThat(text("[role=alert]")).contains("drops its approvals");
+        assertThat(changeSet(1).status()).isEqualTo(ChangeSet.Status.APPROVED);
+        press("go-DRAFT", Map.of("way", "DRAFT"));
+        assertThat(changeSet(1).status()).isEqualTo(ChangeSet.Status.OPEN);
     }
 
     @Test
