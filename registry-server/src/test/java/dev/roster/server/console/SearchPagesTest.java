@@ -27,6 +27,7 @@ class SearchPagesTest extends ConsoleTest {
         assertThat(browser.page().select("mark").eachText()).hasSize(5).containsOnly("uokk");
         assertThat(browser.link("zoo:3").attr("href")).isEqualTo("/console/ns/" + namespace + "/configs/zoo?line=3#L3");
         assertThat(browser.link("Edit").attr("href")).endsWith("/editor?item=the-quokka");
+        assertThat(browser.page().select("tr:contains(zoo:3) .end a").attr("href")).endsWith("/editor?item=zoo&line=3");
         assertThat(browser.open("/console/search/hits?q=UOKK").select("[role=option]")).hasSize(5);
     }
 
