@@ -26,7 +26,7 @@ class ChangeSetPagesTest extends ChangesTest {
         signInAsAdmin();
         open("/changes/1");
         assertThat(shown(".verdict"))
-                .isEqualTo("It needs 1 approval, and nobody has been asked yet. It changes 1 item.");
+                .isEqualTo("It needs 1 approval, and nobody has been asked yet. This set changes 1 item.");
         push("Ask for review");
         assertThat(offered()).as("for its author").doesNotContain("Approve 1 item", "Publish 1 item");
 

@@ -28,7 +28,7 @@ class ItemPagesTest extends CatalogTest {
                         "2 current|1|orders-1", "3 gray|1|orders-0");
         assertThat(textOf("#gray")).startsWith("Version 3 is being tried by 1 of 4 clients. None reports errors");
         assertThat(textsOf("#L1.wrong .note div")).containsExactly("a client reports: must be at most 2",
-                "in the gray release, orders:1: 2");
+                "in the gray release, orders:1 with the value 2");
 
         browser.click("All 4 clients");
         browser.click("1 behind 2");
@@ -58,7 +58,7 @@ class ItemPagesTest extends CatalogTest {
         open("/configs/orders");
 
         assertThat(textsOf(".note")).containsExactly("same as application:1", "overrides application:2",
-                "overridden by orders-eu:1: 40");
+                "overridden by orders-eu:1 with the value 40");
         assertThat(textsOf(".lines s")).containsExactly("pool: 20");
         open("/configs/orders?application=orders&profiles=default");
         assertThat(textOf("#L3 .note")).isEmpty();

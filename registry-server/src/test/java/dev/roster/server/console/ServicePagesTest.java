@@ -23,8 +23,9 @@ class ServicePagesTest extends ConsoleTest {
         signInAsAdmin();
         open(ORDERS + "?show=attention");
 
-        assertThat(shown(".verdict")).isEqualTo("1 of 3 takes traffic. 2 of 3 instances are down. Check ready: 503 <b> "
-                + "Both run 2, and no other instance does.");
+        assertThat(shown(".verdict"))
+                .isEqualTo("1 of 3 takes traffic. 2 of 3 instances are down. Health check ready: 503 <b> "
+                        + "Both run 2, and no other instance does.");
         assertThat(shown("tbody th")).isEqualTo("orders-9 orders-10");
         tickAllAndPress("Drain…");
         browser.press(browser.button("Drain 2 instances"), Map.of("reason", "bad build"));
