@@ -56,14 +56,17 @@ public final class HeavyPages {
         LargeNamespace namespace = new LargeNamespace(argument(args, 0, 10_000), argument(args, 1, 100_000),
                 argument(args, 2, 1_000_000));
         try (RosterProcess server = RosterProcess.builder().untunedJvm().build()) {
-            namespace.fill(server.start().awaitReady().client());
+            ProcessHandle process = ProcessHandle.of(server.start().awaitReady().pid()).orElseThrow();
+            ProcessorUse filling = ProcessorUse.of(process);
+            namespace.fill(server.client());
+            System.out.printf(Locale.ROOT, "Filling took the server %.0f s of processor time.%n", filling.seconds());
             System.out.printf(Locale.ROOT,
                     "%,d services, %,d instances (%,d in the large service), a document of %,d bytes%n",
                     namespace.services(), namespace.instances(), namespace.instancesOfLarge(),
                     namespace.documentBytes());
             try (Visitor visitor = new Visitor(server.address(), server.issueToken(Role.ADMIN))) {
                 visitor.signIn("admin", server.adminPassword());
-                new HeavyPages(visitor, ProcessHandle.of(server.pid()).orElseThrow(),
+                new HeavyPages(visitor, process,
                         Duration.ofMillis(argument(args, 3, 3000))).run(namespace);
             }
         }
