@@ -1,0 +1,172 @@
+package dev.roster.system.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.roster.system.console.CompanyConsole.PRODUCTION;
+import static dev.roster.system.console.CompanyConsole.STAGING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Every page, full and empty, passes the rules of axe, has all its texts, and needs no sideways scrolling at 390 pixels.
+ *
+ * <p>With {@code -Droster.screenshots} it looks at 1440, 1280 and 390 pixels, light and dark, and keeps pictures in
+ * {@code target/screenshots}. {@code -Droster.pages=REGEX} chooses pages by the names of their tests.
+ */
+@ResourceLock(CompanyConsole.LOCK)
+class EveryPageIT {
+    private static final boolean SCREENSHOTS = System.getProperty("roster.screenshots") != null;
+    private static final Pattern CHOSEN = Pattern.compile(System.getProperty("roster.pages", ""));
+    private static final List<Integer> WIDTHS = SCREENSHOTS ? List.of(1440, 1280, 390) : List.of(390);
+    private static final List<ColorScheme> THEMES = SCREENSHOTS
+            ? List.of(ColorScheme.LIGHT, ColorScheme.DARK)
+            : List.of(ColorScheme.LIGHT);
+    private static final String AXE = AxeBuilder.getAxeScript();
+    private static final String FIND_FLAWS = """
+            async () => {
+              const { violations } = await axe.run({ resultTypes: ['violations'], preload: false });
+              const flaws = violations.map(({ id, nodes }) => `${id} (${nodes.length}): ${nodes[0].html.slice(0, 200)}`);
+              const { scrollWidth, clientWidth, outerHTML, innerText } = document.documentElement;
+              if (scrollWidth > clientWidth) flaws.push(`is ${scrollWidth} pixels wide`);
+              if (innerText.includes('\\u202e')) flaws.push('has a hidden mark that reorders text');
+              return flaws.concat(outerHTML.match(/[?][?][\\w.-]+[?][?]/g) ?? []);
+            }""";
+
+    /** What every namespace has, however empty it is. */
+    private static final List<String> LISTS = List.of("", "/services", "/dependencies", "/maintenance", "/configs",
+            "/effective",
+            "/compare", "/changes", "/emergencies", "/rules", "/coordination", "/access", "/applications");
+
+    @RegisterExtension
+    static final CompanyConsole company = new CompanyConsole();
+
+    private final ConsoleBrowser console = company.visit("orders-lead", "/console/account", true);
+    private final Page page = console.page();
+
+    @TestFactory
+    Stream<DynamicTest> ofAnEmptyNamespace() {
+        return pages("/console/ns/default", LISTS);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> ofAFullNamespace() {
+        return Stream.concat(pages(PRODUCTION, LISTS), pages(PRODUCTION, List.of(
+                "/services?q=ordrs", "/services/orders", "/services/orders/instances/orders-9",
+                "/services/orders/subscribers",
+                "/services/orders/definition", "/services/mail-relay", "/registration",
+                "/maintenance?do=end&host=10.20.4.17",
+                "/configs/orders", "/configs/orders/history", "/configs/orders/compare?from=41&to=42",
+                "/configs/orders/versions/41",
+                "/configs/orders/details", "/configs/orders/schema", "/configs/orders/metadata",
+                "/configs/orders/clients",
+                "/configs/catalog/rollback?to=1", "/configs/catalog/delete", "/configs/vouchers/undelete", "/editor",
+                "/effective?application=orders", "/compare?application=orders&to=staging",
+                "/changes/1", "/changes/2", "/releases/orders/43", "/replace?value=redis-1.internal", "/imports",
+                "/coordination/locks/nightly-report", "/coordination/locks/nightly-report/claims/reports-1",
+                "/coordination/semaphores/bank-connections", "/coordination/queues/mail-out",
+                "/coordination/barriers/end-of-day",
+                "/coordination/counters/invoice-number",
+                "/access/quota", "/access/who?role=READER", "/access/user:cart-team", "/applications/orders")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> withTheLongestName() {
+        return pages(PRODUCTION, List.of("/services?q=settlement", "/services/LONG", "/services/LONG/instances/LONG",
+                "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> ofAllNamespaces() {
+        return pages("/console",
+                List.of("/search?q=redis", "/search?q=settlement", "/search?q=nowhere", "/namespaces", "/cluster",
+                        "/cluster/members?do=add", "/cluster/restore", "/cluster/leases", "/audit", "/users",
+                        "/users/cart-team", "/groups",
+                        "/groups/reviewers", "/tokens", "/account"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> thatOneComesToByDoingSomething() {
+        page.onDialog(Dialog::accept);
+        return Stream.of(look("palette", () -> {
+            console.open(PRODUCTION);
+            console.searchField().fill("redis");
+            page.getByRole(AriaRole.LISTBOX).waitFor();
+        }), look("drain", () -> {
+            console.open(PRODUCTION + "/services/orders?show=attention");
+            console.field("Choose all 3").check();
+            console.press("Drain…");
+        }), look("editor-review", () -> edit(PRODUCTION, "retries: 3", "retries: 2")),
+                look("editor-broken", () -> edit(STAGING, "retries: 2", "retries: [2")),
+                look("editor-steps", () -> {
+                    edit(STAGING, "retries: 2", "retries: 1");
+                    page.getByLabel("Step by step").check();
+                    console.press("Choose the steps…");
+                }), look("import-preview", () -> {
+                    console.open(STAGING + "/imports");
+                    page.locator("#archive").setInputFiles(new FilePayload("production.zip", "application/zip",
+                            company.api().download("/config-export")));
+                    console.click(page.locator("form:has(#archive) button"));
+                    assertThat(console.row("payments-eu")).isVisible();
+                }), look("not-found", () -> console.open(PRODUCTION + "/services/ordrs")),
+                look("sign-in", () -> {
+                    page.context().clearCookies();
+                    console.open("/console");
+                })).flatMap(Optional::stream);
+    }
+
+    private void edit(String namespace, String text, String replacement) {
+        console.open(namespace + "/editor?item=orders");
+        console.replace(text, replacement);
+        page.locator("#difference, #content-error").first().waitFor();
+    }
+
+    private Stream<DynamicTest> pages(String below, List<String> paths) {
+        return paths.stream().map(below::concat)
+                .map(path -> look(path.replaceFirst("/console/(ns/)?", "").replaceAll("\\W+", "-"),
+                        () -> assertThat(console.open(path.replace("LONG", Company.LONG_NAME)).status()).as(path)
+                                .isEqualTo(200)))
+                .flatMap(Optional::stream);
+    }
+
+    private Optional<DynamicTest> look(String name, Runnable wayThere) {
+        return Optional.of(dynamicTest(name, () -> {
+            wayThere.run();
+            assertThat(flaws(name)).as(name).isEmpty();
+        })).filter(test -> CHOSEN.matcher(name).find());
+    }
+
+    private List<String> flaws(String name) {
+        // A hidden page is not refreshed, so nothing is replaced while axe looks at it.
+        page.evaluate("void Object.defineProperty(document, 'hidden', { value: true })");
+        page.evaluate(AXE);
+        List<String> flaws = new ArrayList<>();
+        for (ColorScheme theme : THEMES) {
+            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
+            for (int width : WIDTHS) {
+                String view = width + "-" + theme.name().toLowerCase(Locale.ROOT);
+                page.setViewportSize(width, 860);
+                if (SCREENSHOTS) {
+                    console.screenshot(name + "-" + view);
+                }
+                ((List<?>) page.evaluate(FIND_FLAWS)).forEach(flaw -> flaws.add(view + ": " + flaw));
+            }
+        }
+        return flaws;
+    }
+}
