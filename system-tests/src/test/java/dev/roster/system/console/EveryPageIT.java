@@ -12,6 +12,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.ReducedMotion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -157,7 +158,9 @@ class EveryPageIT {
         page.evaluate(AXE);
         List<String> flaws = new ArrayList<>();
         for (ColorScheme theme : THEMES) {
-            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
+            // Without motion, no colour is caught halfway between the themes.
+            page.emulateMedia(
+                    new Page.EmulateMediaOptions().setColorScheme(theme).setReducedMotion(ReducedMotion.REDUCE));
             for (int width : WIDTHS) {
                 String view = width + "-" + theme.name().toLowerCase(Locale.ROOT);
                 page.setViewportSize(width, 860);
