@@ -12,7 +12,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
-import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemReport;
@@ -101,7 +100,7 @@ final class BackupController {
 
     @PostMapping(path = "/api/v1/cluster/backup/inspection", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     @RequiresRole(Role.ADMIN)
-    @NotAudited(because = "it changes nothing")
+    @Audited("cluster.inspect-backup")
     BackupContents inspect(Caller caller, HttpServletRequest request) throws IOException {
         try {
             Restoration.Inspection found = restoration.inspect(request.getInputStream(), caller.name())
