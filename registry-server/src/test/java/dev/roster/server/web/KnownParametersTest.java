@@ -50,7 +50,7 @@ class KnownParametersTest extends ServerTest {
         assertThat(problem.violations()).singleElement().satisfies(violation -> {
             assertThat(violation.field()).isEqualTo("previev");
             assertThat(violation.expected())
-                    .isEqualTo("one of the query parameters comment, conflict, dataKey, encoding, "
+                    .isEqualTo("one of the query parameters changeSet, comment, conflict, dataKey, encoding, "
                             + "environment, format, id, keepExtensions, keepFolder, label, prefix, preview, searchPaths, "
                             + "skipMalformed, source");
         });
