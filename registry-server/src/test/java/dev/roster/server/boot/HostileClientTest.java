@@ -101,7 +101,8 @@ class HostileClientTest {
                 .findFirst().orElseThrow().substring(5).strip();
         Queue<String> refused = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < 3 * REQUESTS; i++) {
-            Thread.ofVirtual().start(() -> {
+            // Those that may wait fail when their sockets are closed. Uncaught, that would fail any test that awaits something meanwhile.
+            Thread.ofVirtual().uncaughtExceptionHandler((_, _) -> {}).start(() -> {
                 String answer = answer(bob, "GET", service + "?wait=PT25S", "If-None-Match: " + tag + "\r\n", "");
                 if (answer.contains(" 429 ")) {
                     refused.add(answer);
