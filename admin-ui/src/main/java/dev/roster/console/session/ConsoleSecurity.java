@@ -33,6 +33,7 @@ import org.springframework.security.web.authentication.AuthenticationSuccessHand
 import org.springframework.security.web.authentication.ForwardAuthenticationFailureHandler;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfFilter;
+import org.springframework.security.web.csrf.XorCsrfTokenRequestAttributeHandler;
 import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHeaderWriter.CrossOriginOpenerPolicy;
 import org.springframework.security.web.header.writers.CrossOriginResourcePolicyHeaderWriter.CrossOriginResourcePolicy;
@@ -103,7 +104,7 @@ class ConsoleSecurity {
                         .authenticationEntryPoint((request, response, e) -> goOn(request, response,
                                 signInFor(request)))
                         .accessDeniedHandler(ConsoleSecurity::refuse))
-                .csrf(csrf -> csrf.csrfTokenRepository(csrfTokens()))
+                .csrf(csrf -> csrf.csrfTokenRepository(csrfTokens()).csrfTokenRequestHandler(tokenAtOnce()))
                 .addFilterAfter(new CrossSiteArrivalFilter(), HeaderWriterFilter.class)
                 .addFilterAfter(new ForeignFormFilter(refusedPage()), CsrfFilter.class)
                 .headers(ConsoleSecurity::headers).build();
@@ -171,6 +172,13 @@ class ConsoleSecurity {
     private static AccessDeniedHandlerImpl refusedPage() {
         AccessDeniedHandlerImpl handler = new AccessDeniedHandlerImpl();
         handler.setErrorPage(REFUSED_PAGE);
+        return handler;
+    }
+
+    /** Spring would wait for the first form, when the beginning of a long page has gone out and no cookie can be set any more. */
+    private static XorCsrfTokenRequestAttributeHandler tokenAtOnce() {
+        XorCsrfTokenRequestAttributeHandler handler = new XorCsrfTokenRequestAttributeHandler();
+        handler.setCsrfRequestAttributeName(null);
         return handler;
     }
 

@@ -8,6 +8,7 @@ import dev.roster.api.security.Role;
 import dev.roster.console.fake.PageTest;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,16 @@ class LayoutTest extends PageTest {
 
         browser.press(browser.button("使用此时区"), Map.of("zone", "Nowhere/At all"));
         assertThat(browser.page().text()).contains("2026-11-21 09:30:00 UTC。");
+    }
+
+    @Test
+    void hasValidFormsHoweverMuchStandsBeforeThem() {
+        IntStream.range(0, 1000).forEach(i -> server.namespaces.add("team-" + i));
+        browser.signIn("reader");
+
+        browser.press(browser.button("Dark"), Map.of());
+
+        assertThat(browser.status()).isEqualTo(200);
     }
 
     @Test
