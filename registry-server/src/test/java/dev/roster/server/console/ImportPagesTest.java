@@ -92,7 +92,7 @@ class ImportPagesTest extends ChangesTest {
         requireApprovals(1);
         open("/imports/preview?copy=" + source);
         push("Make a change set");
-        assertThat(shown("h1")).isEqualTo("From " + source + " 1");
+        assertThat(shown("h1")).isEqualTo("From " + source + " #1");
     }
 
     @Test
