@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ public final class FakeRoster implements AutoCloseable {
     private final Map<String, String> configs = new TreeMap<>();
     private final Map<String, Long> versions = new TreeMap<>();
     private final List<OutputStreamOfEvents> streams = new ArrayList<>();
+    private final NavigableMap<Long, String> changes = new TreeMap<>();
     private ExecutorService threads;
     private HttpServer http;
     private long revision;
@@ -216,10 +218,11 @@ public final class FakeRoster implements AutoCloseable {
     }
 
     private void change(String instances, String changedConfigs) {
+        changes.put(revision, "{\"revision\": %d, \"instances\": [%s], \"configs\": [%s]}".formatted(revision,
+                instances, changedConfigs));
         streams.removeIf(stream -> {
             try {
-                stream.send("change", revision, "{\"revision\": %d, \"instances\": [%s], \"configs\": [%s]}"
-                        .formatted(revision, instances, changedConfigs));
+                stream.send("change", revision, changes.get(revision));
                 return false;
             } catch (IOException e) {
                 return true;
@@ -307,7 +310,11 @@ public final class FakeRoster implements AutoCloseable {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
         exchange.sendResponseHeaders(200, 0);
         OutputStreamOfEvents stream = new OutputStreamOfEvents(exchange, request);
-        if (request.contains("\"since\"")) {
+        Matcher since = Pattern.compile("\"since\": ?(\\d+)").matcher(request);
+        if (since.find()) {
+            for (Map.Entry<Long, String> missed : changes.tailMap(Long.parseLong(since.group(1)), false).entrySet()) {
+                stream.send("change", missed.getKey(), missed.getValue());
+            }
             stream.send("progress", revision, "{\"revision\": " + revision + "}");
         } else {
             int split = request.indexOf("\"configs\"");
