@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -30,8 +31,10 @@ final class ReleasedData {
         }
     }
 
+    /** Patient, since a cold server on a busy machine takes seconds to check a password. */
     static RosterClient client(URI server, Credentials credentials) {
-        return RosterClient.builder().address(server.toString()).credentials(credentials).build();
+        return RosterClient.builder().address(server.toString()).credentials(credentials)
+                .requestTimeout(Duration.ofSeconds(30)).build();
     }
 
     static Path unpack(Path directory) throws IOException {
