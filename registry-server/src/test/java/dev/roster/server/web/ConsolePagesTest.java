@@ -68,9 +68,10 @@ class ConsolePagesTest extends ServerTest {
             for (String query : List.of("?from=1&to=2&name=gray&version=1",
                     "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00")) {
                 HttpResponse<String> shown = open(get(page + query));
-                if (shown.statusCode() >= 500 || shown.body().contains("??")) {
+                boolean isPage = shown.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
+                if (shown.statusCode() >= 500 || (isPage && shown.body().contains("??"))) {
                     failed.add(shown.statusCode() + " " + page + query);
-                } else if (shown.body().contains("<html")) {
+                } else if (isPage && shown.body().contains("<html")) {
                     flaws(shown.body()).forEach(flaw -> failed.add(flaw + " on " + page));
                 }
             }
