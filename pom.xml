@@ -73,6 +73,7 @@
         <classgraph.version>4.8.184</classgraph.version>
         <helm-java.version>0.0.21</helm-java.version>
         <jacoco.version>0.8.16</jacoco.version>
+        <jetcd.version>0.8.7</jetcd.version>
         <jmh.version>1.37</jmh.version>
         <jsoup.version>1.24.1</jsoup.version>
         <kryo.version>4.0.2</kryo.version>
@@ -84,6 +85,8 @@
         <nullaway.version>0.14.4</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
+        <!-- Not newer than the protobuf-java that Boot manages. -->
+        <protoc.version>4.36.2</protoc.version>
         <spring-core-test.version>7.0.11</spring-core-test.version>
         <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
 
@@ -103,6 +106,7 @@
         <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
         <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
         <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
+        <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
         <!-- Options that the server's JVM needs; tests and the launcher use the same file (docs/operating/jvm.md). -->
         <roster.jvm.options>"@${maven.multiModuleProjectDirectory}/registry-server/jvm.options"</roster.jvm.options>
@@ -813,7 +817,7 @@
                 </property>
             </activation>
             <properties>
-                <roster.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</roster.errorprone>
+                <roster.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/protobuf/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</roster.errorprone>
             </properties>
         </profile>
     </profiles>
