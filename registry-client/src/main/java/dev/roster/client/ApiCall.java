@@ -96,6 +96,11 @@ public final class ApiCall {
                 : call.withHeader("If-Match", "\"" + version + "\""));
     }
 
+    /** Returns this change as one that is never sent again when it may have been carried out, such as the put of a key. */
+    public ApiCall once() {
+        return new ApiCall(call.once());
+    }
+
     /** Returns this call for a server that needs more time for it than for others. */
     public ApiCall patient(Duration time) {
         return new ApiCall(call.withPatience(time));

@@ -77,6 +77,10 @@ record Call(String method, String target, String route, Map<String, String> head
         return new Call(method, target, route, headers, body, repeat, time);
     }
 
+    Call once() {
+        return new Call(method, target, route, headers, body, Repeat.UNREPEATABLE, patience);
+    }
+
     Call withQuery(String name, String value) {
         return new Call(method, withQuery(name + "=" + Path.encode(value)), route, headers, body, repeat, patience);
     }

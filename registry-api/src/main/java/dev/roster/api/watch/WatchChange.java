@@ -1,5 +1,6 @@
 package dev.roster.api.watch;
 
+import dev.roster.api.kv.KeyChange;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceDefinition;
 import java.util.List;
@@ -12,13 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param services services whose definition changed, in the order of the change
  * @param instances changed instances, in the order of the change
  * @param configs changed items, in the order of the change
+ * @param keys changed keys, in the order of the change
  */
 public record WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
-        List<ConfigState> configs) {
+        List<ConfigState> configs, List<KeyChange> keys) {
     public WatchChange {
         services = services == null ? List.of() : List.copyOf(services);
         instances = instances == null ? List.of() : List.copyOf(instances);
         configs = configs == null ? List.of() : List.copyOf(configs);
+        keys = keys == null ? List.of() : List.copyOf(keys);
+    }
+
+    /** Makes a change of no keys. */
+    public WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
+            List<ConfigState> configs) {
+        this(revision, services, instances, configs, List.of());
     }
 
     /** Makes a change of no definition. */

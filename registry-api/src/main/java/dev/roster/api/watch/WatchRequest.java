@@ -1,6 +1,7 @@
 package dev.roster.api.watch;
 
 import dev.roster.api.config.ConfigClient;
+import dev.roster.api.kv.KeyTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param subscriber what the reader calls itself, unique among the processes that follow: 1 to 128 letters, digits, dots,
  *     colons, hyphens and underscores. Whoever gives it acknowledges the events, and is waited for when an instance is
  *     drained; null means that the reader does not acknowledge.
+ * @param keys keys and prefixes of keys that are wanted, at most 1,000; null means none
  */
 public record WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
-        @Nullable ConfigClient client, @Nullable String subscriber) {
+        @Nullable ConfigClient client, @Nullable String subscriber, @Nullable List<KeyTarget> keys) {
+
+    /** Makes a request for no keys. */
+    public WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
+            @Nullable ConfigClient client, @Nullable String subscriber) {
+        this(services, configs, since, client, subscriber, null);
+    }
 
     /** Makes a request of a reader that does not acknowledge. */
     public WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,

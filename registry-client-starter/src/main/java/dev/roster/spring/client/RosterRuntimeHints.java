@@ -96,6 +96,13 @@ import dev.roster.api.coordination.QueueTaken;
 import dev.roster.api.coordination.SessionRequest;
 import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
+import dev.roster.api.kv.KeyLease;
+import dev.roster.api.kv.KeyListing;
+import dev.roster.api.kv.KeyTransactionRequest;
+import dev.roster.api.kv.KeyTransactionResult;
+import dev.roster.api.kv.KeyTrees;
+import dev.roster.api.kv.KeyWritten;
+import dev.roster.api.kv.KeysDeleted;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.overview.SearchResult;
@@ -209,6 +216,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
             SignOfLife.class, ClusterUsage.class, BackupContents.class,
+            KeyListing.class, KeyTrees.class, KeyWritten.class, KeysDeleted.class, KeyLease.class,
+            KeyTransactionRequest.class, KeyTransactionResult.class,
             AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,
             WatchSnapshot.class};
 

@@ -1,0 +1,10 @@
+package dev.roster.api.kv;
+
+/**
+ * All keys of a listing that are alike up to the next delimiter.
+ *
+ * @param prefix what they begin with, the delimiter included
+ * @param count how many they are, at any depth
+ * @param modRevision the last revision that wrote one of them
+ */
+public record KeyDirectory(String prefix, long count, long modRevision) {}

@@ -1,0 +1,26 @@
+package dev.roster.api.kv;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key with its value.
+ *
+ * @param key as {@link KeyText} spells it
+ * @param value the value, if it is text; only its beginning where the caller has asked for no more
+ * @param valueBase64 the same if it is not text
+ * @param size bytes of the whole value
+ * @param version how often it was written since it was created, from 1
+ * @param createRevision the revision that created it
+ * @param modRevision the revision that wrote it last: its entity tag
+ * @param lease the lease with which it is deleted, 16 hexadecimal digits; null if it has none
+ * @param ttl what that lease was granted for; told where the key is read or listed, while the lease lasts
+ */
+public record KeyEntry(String key, @Nullable String value, @Nullable String valueBase64, int size, long version,
+        long createRevision, long modRevision, @Nullable String lease, @Nullable Duration ttl) {
+
+    /** Returns the bytes of the value, as far as they were sent. */
+    public byte[] bytes() {
+        return ValueText.bytes(value, valueBase64);
+    }
+}

@@ -1,0 +1,9 @@
+package dev.roster.api.kv;
+
+/**
+ * Says that keys were deleted.
+ *
+ * @param revision a revision at which they are gone
+ * @param deleted how many there were
+ */
+public record KeysDeleted(long revision, long deleted) {}
