@@ -6279,14 +6279,14 @@ components:
     Name: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?$'}
     UserName: {type: string, pattern: '^[a-z0-9][a-z0-9._-]{0,62}$'}
     Role: {type: string, enum: [none, reader, application, editor, admin], description: 'Each may do all that the one before may; none is nothing but what was granted'}
-    GrantKind: {type: string, enum: [services, items, keys], description: 'Services with their instances, items of configuration, or locks and the like'}
+    GrantKind: {type: string, enum: [services, items, keys, kv], description: 'Services with their instances, items of configuration, locks and the like, or keys with their values'}
     Grant:
       type: object
       required: [role]
       properties:
         role: {$ref: '#/components/schemas/Role', description: Admin on a whole namespace only}
         kind: {$ref: '#/components/schemas/GrantKind', description: On which things; left out for the whole namespace}
-        name: {type: string, minLength: 1, maxLength: 129, description: 'On which of them: a name, or the beginning of names and `*`; left out for all'}
+        name: {type: string, minLength: 1, maxLength: 513, description: 'On which of them: a name, or the beginning of names and `*`; left out for all. 128 characters at most; for `kv` 512, and `%2A` is a byte'}
     NamespaceGrants:
       type: object
       required: [namespace, grants]

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Reason(String holder, Source source, @Nullable Grant grant, String text) {
     private static final Pattern TEXT = Pattern.compile("(reader|application|editor|admin)"
-            + "(?: (?:(everywhere)|(as every application) .*|(services|items|keys)(?:/(\\S+))?))?");
+            + "(?: (?:(everywhere)|(as every application) .*|(services|items|keys|kv)(?:/(\\S+))?))?");
 
     /** What a right can follow from. */
     enum Source {

@@ -1,5 +1,7 @@
 package dev.roster.console.session;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Identity;
@@ -105,7 +107,12 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
     }
 
     private static boolean covers(@Nullable String granted, String name) {
-        return granted == null || granted.equals(name)
-                || (granted.endsWith("*") && name.startsWith(granted.substring(0, granted.length() - 1)));
+        if (granted == null) {
+            return true;
+        }
+        boolean prefix = granted.endsWith("*");
+        // Names of keys have %XX for some bytes; no other name has a % or a +.
+        String stem = URLDecoder.decode(granted.replace("*", "").replace("+", "%2B"), StandardCharsets.UTF_8);
+        return prefix ? name.startsWith(stem) : name.equals(stem);
     }
 }

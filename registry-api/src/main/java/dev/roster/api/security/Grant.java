@@ -23,6 +23,8 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         /** Items of configuration. */
         ITEMS,
         /** Locks, elections, semaphores, counters, queues and barriers. */
-        KEYS
+        KEYS,
+        /** Keys with their values. In a name, {@code %} and two hexadecimal digits stand for a byte, such as {@code %2A} for a star. */
+        KV
     }
 }

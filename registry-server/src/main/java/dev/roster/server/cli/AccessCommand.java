@@ -50,7 +50,7 @@ final class AccessCommand {
     String grant(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
             @Option(names = "--to", paramLabel = "HOLDER", required = true, description = "user:NAME, group:NAME or application:NAMESPACE:NAME.") String holder,
             @Option(names = "--role", paramLabel = "ROLE", required = true, description = "reader, application, editor or admin.") String role,
-            @Option(names = "--on", paramLabel = "THINGS", description = "services, items or keys, and /NAME or /BEGINNING* for some of them; all of the namespace if nothing is given.") @Nullable String on)
+            @Option(names = "--on", paramLabel = "THINGS", description = "services, items, keys (locks and the like) or kv (keys with values), and /NAME or /BEGINNING* for some of them; all of the namespace if nothing is given.") @Nullable String on)
             throws IOException, Refused {
         HolderGrants before = all(namespace).stream().filter(one -> one.holder().equals(holder)).findFirst()
                 .orElse(null);

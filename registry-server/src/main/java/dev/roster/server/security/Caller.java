@@ -1,5 +1,7 @@
 package dev.roster.server.security;
 
+import dev.roster.server.store.KeyRange;
+import java.util.List;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.AccessException.ForbiddenException;
@@ -108,6 +110,31 @@ public record Caller(String name, Rights rights, Means means, String address, @N
             throw ForbiddenException.of(needed, new Place(namespace, kind, null), rights);
         }
         AuditContext.allowed(needed, () -> rights.reasonsSomewhere(needed, namespace, kind));
+    }
+
+    /** Tells whether the caller may do something to every key of a range, by one grant or by several together. */
+    public boolean mayKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        return rights.allowKeys(needed, namespace, range);
+    }
+
+    /** Returns the parts of a range to which the caller may do something, in order and apart: for lists, which leave out the rest. */
+    public List<KeyRange> allowedKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        return rights.allowedKeys(needed, namespace, range);
+    }
+
+    /**
+     * Refuses the caller unless it may do something to every key of a range, whether there are such keys or not.
+     *
+     * @throws ForbiddenException if it may not
+     */
+    public void requireKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        if (!mayKeys(needed, namespace, range)) {
+            throw ForbiddenException.of(needed, Place.of(Kind.KV, namespace, KeyNames.of(range)), rights);
+        }
+        // Most calls on keys have no entry, and finding the reason costs more than the decision.
+        if (AuditContext.current().isPresent()) {
+            AuditContext.allowed(needed, () -> rights.reasonsForKeys(needed, namespace, range));
+        }
     }
 
     /**

@@ -1,5 +1,9 @@
 package dev.roster.server.security;
 
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.DataVersion;
+import java.util.Optional;
+import java.util.Collection;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.Place.Kind;
 import java.util.Arrays;
@@ -13,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param role any but {@link Role#NONE}; {@link Role#ADMIN} on the whole namespace only
  * @param kind null for the whole namespace
- * @param name null for all of the kind; else a name, or the beginning of names and {@code *}
+ * @param name null for all of the kind; else a name, or the beginning of names and {@code *}; of keys as {@link KeyNames} has it
  */
 public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
@@ -32,7 +36,9 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         if (name != null && kind == null) {
             throw new InvalidArgumentException("name", name, "none without a kind");
         }
-        if (name != null && !NAME.matcher(name).matches()) {
+        if (name != null && kind == Kind.KV) {
+            name = KeyNames.of(KeyNames.parse(name));
+        } else if (name != null && !NAME.matcher(name).matches()) {
             throw new InvalidArgumentException("name", name,
                     "a name, or the beginning of names and * (orders-*), of at most 128 characters");
         }
@@ -41,6 +47,16 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     /** Makes a grant on a whole namespace. */
     public Grant(Role role) {
         this(role, null, null);
+    }
+
+    /** Returns a grant on a key, a prefix or all keys; empty for any other range, which no grant can say. */
+    public static Optional<Grant> onKeys(Role role, KeyRange range) {
+        if (range.equals(KeyRange.ALL)) {
+            return Optional.of(new Grant(role, Kind.KV, null));
+        }
+        return range.isSingleKey() || KeyNames.isPrefix(range)
+                ? Optional.of(new Grant(role, Kind.KV, KeyNames.of(range)))
+                : Optional.empty();
     }
 
     /** Reads what {@link #toString} writes, such as {@code editor items/orders-*}. */
@@ -61,6 +77,20 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     private static InvalidArgumentException refused(String text) {
         return new InvalidArgumentException("grant", text,
                 "a role, and what it is on unless that is the whole namespace: editor, or editor items/orders-*");
+    }
+
+    /** Returns the keys that it is on, empty if it is on other things. */
+    public Optional<KeyRange> keys() {
+        return kind == null || kind == Kind.KV
+                ? Optional.of(name == null ? KeyRange.ALL : KeyNames.parse(name))
+                : Optional.empty();
+    }
+
+    /** Returns what members have to know to read all of some grants. */
+    static DataVersion dataVersion(Collection<Grant> grants) {
+        return grants.stream().noneMatch(grant -> grant.kind == Kind.KV)
+                ? DataVersion.GRANTS
+                : DataVersion.KEYS;
     }
 
     /** Tells whether it is on a place of its namespace. */

@@ -1,5 +1,9 @@
 package dev.roster.server.security;
 
+import dev.roster.server.store.KeyRange;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.roster.server.security.Place.Kind;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +25,9 @@ public final class GrantSet {
     private final List<Grant> grants;
     private final Role whole;
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
+    private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
+    /** Made when they are asked for, since most callers never use keys. */
+    private final Map<Role, KeyCover> keys = new ConcurrentHashMap<>();
 
     /** The roles on one kind of things: on all, on names, and on beginnings of names. */
     private static final class Names {
@@ -71,6 +78,7 @@ public final class GrantSet {
             } else {
                 kinds.computeIfAbsent(kind, _ -> new Names()).add(grant);
             }
+            grant.keys().ifPresent(range -> onKeys.put(grant, range));
         }
         this.whole = onWhole;
     }
@@ -83,6 +91,21 @@ public final class GrantSet {
     /** Returns a grant that gives a role on something of the namespace; empty if none does. */
     Optional<Grant> giving(Role needed, @Nullable Kind kind, @Nullable String name) {
         return grants.stream().filter(grant -> grant.role().includes(needed) && grant.covers(kind, name)).findFirst();
+    }
+
+    /** Returns the keys on which they give a role. */
+    KeyCover keys(Role needed) {
+        return keys.computeIfAbsent(needed, _ -> new KeyCover(onKeys(needed).map(Map.Entry::getValue).toList()));
+    }
+
+    /** Returns the grants that give a role on some keys of a range. */
+    Stream<Grant> givingKeys(Role needed, KeyRange range) {
+        return onKeys(needed).filter(one -> one.getValue().contains(range.from()) || range.contains(one.getValue().from()))
+                .map(Map.Entry::getKey);
+    }
+
+    private Stream<Map.Entry<Grant, KeyRange>> onKeys(Role needed) {
+        return onKeys.entrySet().stream().filter(one -> one.getKey().role().includes(needed));
     }
 
     /** Returns the highest role on something of the namespace. */

@@ -148,7 +148,7 @@ public final class Grants {
                     "at most " + MAX_OF_A_HOLDER + "; a prefix such as orders-* stands for many names");
         }
         if (!grants.isEmpty()) {
-            Outcome.await(store.agreeOn(DataVersion.GRANTS));
+            Outcome.await(store.agreeOn(Grant.dataVersion(grants)));
         }
         Key key = StoredGrants.key(holder, namespace);
         return OptimisticChange.byThePresent(store, view -> {
@@ -197,6 +197,8 @@ public final class Grants {
      */
     public List<Allowed> whoMay(Caller caller, Role needed, NamespaceName namespace, Place place, int limit) {
         caller.require(Role.ADMIN, Place.of(namespace));
+        String asked = place.name();
+        String name = asked != null && place.kind() == Place.Kind.KV ? KeyNames.of(KeyNames.parse(asked)) : asked;
         ReadView view = store.view();
         List<Allowed> found = new ArrayList<>();
         scan(view, Users.ALL, limit, found, entry -> {
@@ -210,14 +212,14 @@ public final class Grants {
         scan(view, StoredApplication.all(namespace), limit, found, entry -> {
             Application application = StoredApplication.of(entry).application();
             add(found, Holder.of(application.name()),
-                    new GrantSet(application.ownGrants()).on(place.kind(), place.name()),
+                    new GrantSet(application.ownGrants()).on(place.kind(), name),
                     needed, "as every application has for what is its own");
         });
         scan(view, StoredGrants.ALL, limit, found, entry -> {
             if (entry.key().utf8().endsWith("/" + namespace)) {
                 StoredGrants stored = StoredGrants.of(entry);
                 stored.grants().stream()
-                        .filter(grant -> new GrantSet(List.of(grant)).on(place.kind(), place.name()).includes(needed))
+                        .filter(grant -> new GrantSet(List.of(grant)).on(place.kind(), name).includes(needed))
                         .findFirst().ifPresent(grant -> found.add(new Allowed(stored.holder(), grant.toString())));
             }
         });

@@ -24,7 +24,9 @@ public record Place(@Nullable NamespaceName namespace, @Nullable Kind kind, @Nul
         /** Items of configuration. */
         ITEMS,
         /** Locks, elections, semaphores, counters, queues and barriers. */
-        KEYS;
+        KEYS,
+        /** Keys with their values, in all trees, by their {@linkplain KeyNames names}. */
+        KV;
 
         /** Returns the name as people write it. */
         public String label() {

@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Place.Kind;
 import java.util.Collection;
@@ -93,6 +94,14 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
                 .map(grant -> withGroup(reason(grant, namespace))).toList();
     }
 
+    /** Tells by which role or grants something is allowed to a range of keys. */
+    List<String> reasonsForKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        GrantSet grants = granted.get(namespace);
+        return everywhere.includes(needed) || grants == null
+                ? reason(needed, Place.EVERYWHERE).stream().toList()
+                : grants.givingKeys(needed, range).map(grant -> withGroup(reason(grant, namespace))).toList();
+    }
+
     private String withGroup(String reason) {
         UserName group = groups.get(reason);
         return group == null ? reason : reason + " by " + Holder.ofGroup(group);
@@ -129,6 +138,25 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         }
         GrantSet grants = granted.get(namespace);
         return everywhere.includes(needed) || (grants != null && grants.onAny(kind).includes(needed));
+    }
+
+    /** Tells whether something is allowed to every key of a range. */
+    boolean allowKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        return (limit == null || limit.allowKeys(needed, namespace, range))
+                && (everywhere.includes(needed) || grantedKeys(needed, namespace).covers(range));
+    }
+
+    /** Returns the parts of a range to which something is allowed, in order. */
+    List<KeyRange> allowedKeys(Role needed, NamespaceName namespace, KeyRange range) {
+        List<KeyRange> most = limit == null ? List.of(range) : limit.allowedKeys(needed, namespace, range);
+        return everywhere.includes(needed)
+                ? most
+                : most.stream().flatMap(part -> grantedKeys(needed, namespace).within(part).stream()).toList();
+    }
+
+    private KeyCover grantedKeys(Role needed, NamespaceName namespace) {
+        GrantSet grants = granted.get(namespace);
+        return grants == null ? KeyCover.NONE : grants.keys(needed);
     }
 
     /** Returns the highest role that they have anywhere, for people to see; nothing is decided by it. */

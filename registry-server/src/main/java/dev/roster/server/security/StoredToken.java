@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Voucher.Person;
 import dev.roster.server.store.Key;
@@ -63,8 +64,14 @@ record StoredToken(Token token, Key key, Revision created) {
         return new PutKey(key, writer.toValue());
     }
 
-    /** Tells whether members of the first data version can read it. */
-    static boolean isPlain(Token token) {
+    /** Returns what members have to know to read it. */
+    static DataVersion dataVersion(Token token) {
+        return isPlain(token)
+                ? DataVersion.FIRST
+                : Grant.dataVersion(token.scope().grants().values().stream().flatMap(List::stream).toList());
+    }
+
+    private static boolean isPlain(Token token) {
         return token.scope().equals(TokenScope.USER) && token.role() != Role.NONE;
     }
 

@@ -190,9 +190,7 @@ public final class Tokens {
 
     /** Stores a new token, in the form that members have agreed on. */
     Issued commit(TokenSecret secret, Token token, List<Compare> compares, List<Operation> operations) {
-        if (!StoredToken.isPlain(token)) {
-            Outcome.await(store.agreeOn(DataVersion.GRANTS));
-        }
+        Outcome.await(store.agreeOn(StoredToken.dataVersion(token)));
         TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
         if (!result.succeeded()) {
             throw new AccessConflictException(

@@ -18,8 +18,11 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Came with grants: roles in namespaces, groups, applications that call by themselves, and the audit log that names them. */
     public static final DataVersion GRANTS = new DataVersion(2);
 
+    /** Came with keys: grants of the kind {@code kv}, in tokens too; quotas of keys; and leases of more than a day. */
+    public static final DataVersion KEYS = new DataVersion(3);
+
     /** What this program knows. */
-    public static final DataVersion NEWEST = GRANTS;
+    public static final DataVersion NEWEST = KEYS;
 
     public DataVersion {
         if (number < 1) {

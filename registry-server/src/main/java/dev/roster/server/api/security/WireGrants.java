@@ -75,6 +75,7 @@ final class WireGrants {
             case SERVICES -> Grant.Kind.SERVICES;
             case ITEMS -> Grant.Kind.ITEMS;
             case KEYS -> Grant.Kind.KEYS;
+            case KV -> Grant.Kind.KV;
         };
     }
 
@@ -84,6 +85,7 @@ final class WireGrants {
             case SERVICES -> Kind.SERVICES;
             case ITEMS -> Kind.ITEMS;
             case KEYS -> Kind.KEYS;
+            case KV -> Kind.KV;
         };
     }
 

@@ -38,22 +38,24 @@ public final class AuditedStore extends ForwardingStore {
 
     @Override
     public CompletableFuture<TxnResult> commit(Txn txn) {
-        if (Stream.concat(txn.then().stream(), txn.otherwise().stream()).noneMatch(AuditedStore::isChange)) {
+        AuditContext.Act act = mayChange(txn) ? AuditContext.ofChange().orElse(null) : null;
+        if (act == null) {
             return super.commit(txn);
         }
-        AuditContext.Act act = AuditContext.ofChange().orElse(null);
-        if (act == null || txn.then().stream().noneMatch(AuditedStore::isChange)
-                || txn.then().size() + txn.otherwise().size() >= Txn.MAX_OPERATIONS) {
+        Operation entry = writer.of(act);
+        List<Operation> then = withEntry(txn.then(), entry);
+        List<Operation> otherwise = withEntry(txn.otherwise(), entry);
+        if (count(then) + count(otherwise) > Txn.MAX_OPERATIONS) {
+            // The act is not marked as stored, so whoever began it adds the entry afterwards.
             return super.commit(txn);
         }
-        List<Operation> then = new ArrayList<>(txn.then());
-        then.add(writer.of(act));
-        return super.commit(new Txn(txn.compares(), then, txn.otherwise())).thenApply(result -> {
-            if (!result.succeeded()) {
+        return super.commit(new Txn(txn.compares(), then, otherwise)).thenApply(result -> {
+            List<Operation> branch = result.succeeded() ? txn.then() : txn.otherwise();
+            if (!mayChange(branch)) {
                 return result;
             }
             act.markStored();
-            return new TxnResult(true, result.results().subList(0, txn.then().size()), result.revision());
+            return new TxnResult(result.succeeded(), result.results().subList(0, branch.size()), result.revision());
         });
     }
 
@@ -81,7 +83,30 @@ public final class AuditedStore extends ForwardingStore {
         return super.restore(command);
     }
 
-    private static boolean isChange(Operation operation) {
-        return operation instanceof PutKey || operation instanceof UpdateKey || operation instanceof DeleteKeys;
+    /** One entry stands for all that a branch does, whichever way its nested transactions go. */
+    private static List<Operation> withEntry(List<Operation> branch, Operation entry) {
+        return mayChange(branch) ? Stream.concat(branch.stream(), Stream.of(entry)).toList() : branch;
+    }
+
+    private static int count(List<Operation> branch) {
+        return branch.stream()
+                .mapToInt(one -> one instanceof Txn nested ? 1 + count(nested.then()) + count(nested.otherwise()) : 1).sum();
+    }
+
+    private static boolean mayChange(List<Operation> branch) {
+        for (Operation operation : branch) {
+            if (mayChange(operation)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayChange(Operation operation) {
+        return switch (operation) {
+            case PutKey _, UpdateKey _, DeleteKeys _ -> true;
+            case Operation.ReadKeys _, Operation.QueryKeys _ -> false;
+            case Txn txn -> mayChange(txn.then()) || mayChange(txn.otherwise());
+        };
     }
 }

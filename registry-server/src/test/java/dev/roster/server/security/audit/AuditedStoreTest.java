@@ -3,6 +3,10 @@ package dev.roster.server.security.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.CommandResult.TxnResult;
+import java.util.Collections;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
 import dev.roster.server.fixture.Callers;
@@ -30,7 +34,7 @@ class AuditedStoreTest extends AuditFixture {
         LeaseId lease = new LeaseId(1);
         Txn otherwise = new Txn(List.of(), List.of(), List.of(new DeleteKeys(KeyRange.of(THING), false)));
 
-        for (Runnable change : List.<Runnable>of(() -> store.commit(PUT), () -> store.commit(otherwise),
+        for (Runnable change : List.<Runnable>of(() -> store.commit(PUT), () -> store.commit(otherwise), () -> store.commit(Txn.of(otherwise)),
                 () -> store.grant(new GrantLease(lease, Duration.ofSeconds(10))),
                 () -> store.revoke(new RevokeLeases(List.of(lease))))) {
             assertThatIllegalStateException().isThrownBy(change::run)
@@ -77,6 +81,38 @@ class AuditedStoreTest extends AuditFixture {
 
         assertThat(AuditContext.current()).containsSame(act);
         assertThat(pending()).isOne();
+    }
+
+    @Test
+    void addsOneEntryToTheBranchThatRunsAndHidesItsResult() {
+        Txn nested = Txn.of(new PutKey(Key.of("other"), Value.of("v")));
+        AuditContext.Act act = AuditContext.begin(ADMIN, "thing.put", Map.of(), null);
+
+        TxnResult result = Outcome.await(store.commit(new Txn(List.of(Compare.exists(THING)), List.of(PUT), List.of(PUT, nested))));
+
+        assertThat(result.succeeded()).isFalse();
+        assertThat(result.results()).hasSize(2).hasOnlyElementsOfType(TxnResult.class);
+        assertThat(pending()).isOne();
+        assertThat(act.isStored()).isTrue();
+    }
+
+    @Test
+    void addsNoEntryWhenTheBranchThatRunsOnlyReads() {
+        AuditContext.Act act = AuditContext.begin(ADMIN, "thing.put", Map.of(), null);
+
+        Outcome.await(store.commit(new Txn(List.of(), List.of(new ReadKeys(KeyRange.of(THING), 1)), List.of(PUT))));
+
+        assertThat(pending()).isZero();
+        assertThat(act.isStored()).isFalse();
+    }
+
+    @Test
+    void leavesTheEntryToTheEdgeWhenNestedOperationsFillTheTransaction() {
+        Txn full = Txn.of(new Txn(List.of(), Collections.nCopies(Txn.MAX_OPERATIONS - 1, new DeleteKeys(THING)), List.of()));
+        AuditContext.Act act = AuditContext.begin(ADMIN, "thing.delete", Map.of(), null);
+
+        assertThat(Outcome.await(store.commit(full)).succeeded()).isTrue();
+        assertThat(act.isStored()).isFalse();
     }
 
     private long pending() {

@@ -1,0 +1,88 @@
+package dev.roster.server.security;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * How grants, refusals and the audit log write keys, which are any bytes. Printable ASCII stands for itself; every other byte, the space,
+ * {@code %} and {@code *} are {@code %} and two hexadecimal digits. So one key begins with another exactly if their names do, and a
+ * {@code *} at the end can mean a prefix.
+ */
+public final class KeyNames {
+
+    /** Longest name in a grant, without its {@code *}: a holder has 200 of them in one value. */
+    static final int MAX_CHARACTERS = 512;
+
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final Pattern FLAW = Pattern.compile("\\*|%(?!\\p{XDigit}{2})|\\p{Cs}");
+
+    private KeyNames() {}
+
+    /** Returns the name of a key. */
+    public static String of(Key key) {
+        StringBuilder name = new StringBuilder(key.size());
+        for (byte one : key.toBytes()) {
+            if (one > ' ' && one <= '~' && one != '%' && one != '*') {
+                name.append((char) one);
+            } else {
+                HEX.toHexDigits(name.append('%'), one);
+            }
+        }
+        return name.toString();
+    }
+
+    /** Returns the name of a range: {@code a}, {@code a*}, {@code *}, or for people {@code a up to c} and {@code a and all after it}. */
+    public static String of(KeyRange range) {
+        if (range.equals(KeyRange.ALL)) {
+            return "*";
+        }
+        String from = of(range.from());
+        if (range.isSingleKey()) {
+            return from;
+        }
+        if (isPrefix(range)) {
+            return from + '*';
+        }
+        Key to = range.to();
+        return to == null ? from + " and all after it" : from + " up to " + of(to);
+    }
+
+    static boolean isPrefix(KeyRange range) {
+        return range.equals(KeyRange.prefix(range.from()));
+    }
+
+    /**
+     * Reads the name of a key or a prefix. Characters that {@link #of} would not write stand for their UTF-8.
+     *
+     * @throws InvalidArgumentException if it is none, field {@code name}
+     */
+    static KeyRange parse(String name) {
+        boolean prefix = name.endsWith("*");
+        String stem = prefix ? name.substring(0, name.length() - 1) : name;
+        if (!stem.isEmpty() && stem.length() <= MAX_CHARACTERS && !FLAW.matcher(stem).find()) {
+            Key key = decode(stem);
+            if (of(key).length() <= MAX_CHARACTERS) {
+                return prefix ? KeyRange.prefix(key) : KeyRange.of(key);
+            }
+        }
+        throw new InvalidArgumentException("name", name, "a key, or the beginning of keys and * (/orders/*), of at most "
+                + MAX_CHARACTERS + " characters; write %2A for a * in a key, %25 for a %, and any other byte likewise");
+    }
+
+    private static Key decode(String stem) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        int from = 0;
+        for (int escape = stem.indexOf('%'); escape >= 0; escape = stem.indexOf('%', from)) {
+            bytes.writeBytes(stem.substring(from, escape).getBytes(StandardCharsets.UTF_8));
+            from = escape + 3;
+            bytes.write(HexFormat.fromHexDigits(stem, escape + 1, from));
+        }
+        bytes.writeBytes(stem.substring(from).getBytes(StandardCharsets.UTF_8));
+        return Key.of(bytes.toByteArray());
+    }
+}
