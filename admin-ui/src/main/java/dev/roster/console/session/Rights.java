@@ -1,12 +1,12 @@
 package dev.roster.console.session;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

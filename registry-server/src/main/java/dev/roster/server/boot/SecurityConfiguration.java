@@ -1,10 +1,11 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.RestoreSeed;
-import dev.roster.server.security.Applications;
 import dev.roster.server.outlet.AuditOutlets;
+import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
+import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.Directory;
 import dev.roster.server.security.DirectoryAuthenticator;
 import dev.roster.server.security.FirstAdmin;
@@ -86,8 +87,13 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Tokens tokens(Store store, SecureRandom random, InstantSource clock, UsedTokens used) {
-        return new Tokens(store, random, clock, used);
+    Tokens tokens(Store store, SecureRandom random, InstantSource clock) {
+        return new Tokens(store, random, clock);
+    }
+
+    @Bean
+    CallerResolver callerResolver(InstantSource clock, UsedTokens used) {
+        return new CallerResolver(clock, used);
     }
 
     @Bean
@@ -106,8 +112,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Applications applications(Store store, Tokens tokens, SecureRandom random, InstantSource clock) {
-        return new Applications(store, tokens, random, clock);
+    Applications applications(Store store, SecureRandom random, InstantSource clock) {
+        return new Applications(store, random, clock);
     }
 
     /** Before the console, whose chain takes every other path. */
@@ -135,24 +141,24 @@ class SecurityConfiguration {
 
         /** Half of the processors check passwords at most, so that the rest of the server goes on. */
         @Bean
-        Authenticator authenticator(Store store, Tokens tokens, PasswordHasher hasher, AuditLog audit,
+        Authenticator authenticator(Store store, CallerResolver callers, PasswordHasher hasher, AuditLog audit,
                 SecureRandom random, InstantSource clock, FirstAdminTask firstAdmin, List<Provider> providers,
                 Optional<Directory> directory) {
             int permits = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-            Authenticator users = new StoreAuthenticator(store, tokens, hasher, audit, random, clock, Thread::sleep,
+            Authenticator users = new StoreAuthenticator(store, callers, hasher, audit, random, clock, Thread::sleep,
                     permits, firstAdmin::isSettled);
             Authenticator own = directory
-                    .<Authenticator>map(known -> new DirectoryAuthenticator(users, known, store, tokens, audit, random,
+                    .<Authenticator>map(known -> new DirectoryAuthenticator(users, known, store, callers, audit, random,
                             clock, Thread::sleep, firstAdmin::isSettled))
                     .orElse(users);
             return providers.isEmpty()
                     ? own
-                    : new ProviderAuthenticator(own, providers, store, tokens, firstAdmin::isSettled);
+                    : new ProviderAuthenticator(own, providers, store, callers, firstAdmin::isSettled);
         }
 
         @Bean
-        Reauthorization reauthorization(Store store, Tokens tokens, InstantSource clock) {
-            return new StoredReauthorization(store, tokens, clock);
+        Reauthorization reauthorization(Store store, CallerResolver callers, InstantSource clock) {
+            return new StoredReauthorization(store, callers, clock);
         }
 
         @Bean

@@ -47,14 +47,12 @@ public final class Applications {
     private static final Role ROLE = Role.APPLICATION;
 
     private final Store store;
-    private final Tokens tokens;
     private final SecureRandom random;
     private final InstantSource clock;
 
     /** Makes it. */
-    public Applications(Store store, Tokens tokens, SecureRandom random, InstantSource clock) {
+    public Applications(Store store, SecureRandom random, InstantSource clock) {
         this.store = store;
-        this.tokens = tokens;
         this.random = random;
         this.clock = clock;
     }
@@ -120,7 +118,8 @@ public final class Applications {
         AuditContext.note("application " + name, "profiles " + present.profiles(), "none");
         Key key = StoredApplication.key(name);
         List<Operation> operations = new ArrayList<>(
-                Tokens.deletionsOf(view, Tokens.MAX_PER_USER, token -> name.equals(token.scope().application())));
+                TokenTable.deletionsOf(view, TokenTable.MAX_PER_USER,
+                        token -> name.equals(token.scope().application())));
         operations.addAll(List.of(new DeleteKeys(key).withoutPrevious(),
                 new DeleteKeys(Holder.of(name).grants()).withoutPrevious(), StoredGrants.change()));
         return Outcome.await(store.commit(new Txn(List.of(), operations, List.of()))).revision().value();
@@ -170,7 +169,7 @@ public final class Applications {
         if (id == null) {
             throw new AccessConflictException("the request was not made with a token, which is what would be renewed");
         }
-        StoredToken present = Tokens.findById(store.view(), id)
+        StoredToken present = TokenTable.findById(store.view(), id)
                 .orElseThrow(() -> new UnauthenticatedException("The token has been revoked"));
         Token token = present.token();
         Instant until = token.scope().renewableUntil();
@@ -192,9 +191,7 @@ public final class Applications {
         TokenSecret secret = TokenSecret.random(random);
         Token token = new Token(secret.id(), maker, ROLE, description, now, end, secrets, scope);
         List<Compare> compares = new ArrayList<>(further);
-        compares.addAll(List.of(Compare.exists(StoredApplication.key(name)), Tokens.notYetThere(secret)));
-        List<Operation> operations = new ArrayList<>(tokens.sweep(name.toString(), now));
-        operations.add(StoredToken.put(secret, token));
-        return tokens.commit(secret, token, compares, operations);
+        compares.add(Compare.exists(StoredApplication.key(name)));
+        return TokenTable.add(store, secret, token, compares, List.of());
     }
 }

@@ -1,10 +1,10 @@
 package dev.roster.server.security;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.Place.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.List;
-import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
-import dev.roster.server.security.AccessException.ForbiddenException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -29,7 +29,7 @@ public final class DirectoryAuthenticator implements Authenticator {
     private final Authenticator own;
     private final Directory directory;
     private final Store store;
-    private final Tokens tokens;
+    private final CallerResolver callers;
     private final AuditLog audit;
     private final VerifiedPasswords<Person> verified;
     private final SignInPace pace;
@@ -42,12 +42,13 @@ public final class DirectoryAuthenticator implements Authenticator {
      * @param own knows users and tokens of Roster
      * @param hasUsers false until what was there before this start is in the store
      */
-    public DirectoryAuthenticator(Authenticator own, Directory directory, Store store, Tokens tokens, AuditLog audit,
+    public DirectoryAuthenticator(Authenticator own, Directory directory, Store store, CallerResolver callers,
+            AuditLog audit,
             SecureRandom random, InstantSource clock, Pause pause, BooleanSupplier hasUsers) {
         this.own = own;
         this.directory = directory;
         this.store = store;
-        this.tokens = tokens;
+        this.callers = callers;
         this.audit = audit;
         this.verified = new VerifiedPasswords<>(random, clock);
         this.pace = new SignInPace(clock);
@@ -117,7 +118,7 @@ public final class DirectoryAuthenticator implements Authenticator {
     }
 
     private Optional<Caller> caller(Person person, String address) {
-        return tokens.findCaller(store.view(), person, Caller.Means.PASSWORD, address);
+        return callers.findCaller(store.view(), person, Caller.Means.PASSWORD, address);
     }
 
     /** Returns what is for the directory, with the name as it is there; null for what is for Roster. */

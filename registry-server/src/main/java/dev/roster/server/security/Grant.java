@@ -1,13 +1,13 @@
 package dev.roster.server.security;
 
-import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.DataVersion;
-import java.util.Optional;
-import java.util.Collection;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.Place.Kind;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyRange;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,18 @@
 package dev.roster.server.security;
 
-import dev.roster.server.store.KeyRange;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.roster.server.security.Place.Kind;
+import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +100,8 @@ public final class GrantSet {
 
     /** Returns the grants that give a role on some keys of a range. */
     Stream<Grant> givingKeys(Role needed, KeyRange range) {
-        return onKeys(needed).filter(one -> one.getValue().contains(range.from()) || range.contains(one.getValue().from()))
+        return onKeys(needed)
+                .filter(one -> one.getValue().contains(range.from()) || range.contains(one.getValue().from()))
                 .map(Map.Entry::getKey);
     }
 

@@ -7,7 +7,6 @@ import dev.roster.server.security.AccessException.HolderNotFoundException;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;

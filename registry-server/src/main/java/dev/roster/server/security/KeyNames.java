@@ -70,8 +70,10 @@ public final class KeyNames {
                 return prefix ? KeyRange.prefix(key) : KeyRange.of(key);
             }
         }
-        throw new InvalidArgumentException("name", name, "a key, or the beginning of keys and * (/orders/*), of at most "
-                + MAX_CHARACTERS + " characters; write %2A for a * in a key, %25 for a %, and any other byte likewise");
+        throw new InvalidArgumentException("name", name,
+                "a key, or the beginning of keys and * (/orders/*), of at most "
+                        + MAX_CHARACTERS
+                        + " characters; write %2A for a * in a key, %25 for a %, and any other byte likewise");
     }
 
     private static Key decode(String stem) {

@@ -18,7 +18,7 @@ public final class ProviderAuthenticator implements Authenticator {
     private final Authenticator own;
     private final List<Provider> providers;
     private final Store store;
-    private final Tokens tokens;
+    private final CallerResolver callers;
     private final BooleanSupplier hasUsers;
 
     /**
@@ -27,12 +27,12 @@ public final class ProviderAuthenticator implements Authenticator {
      * @param own knows whom Roster knows itself
      * @param hasUsers false until what was there before this start is in the store
      */
-    public ProviderAuthenticator(Authenticator own, List<Provider> providers, Store store, Tokens tokens,
+    public ProviderAuthenticator(Authenticator own, List<Provider> providers, Store store, CallerResolver callers,
             BooleanSupplier hasUsers) {
         this.own = own;
         this.providers = List.copyOf(providers);
         this.store = store;
-        this.tokens = tokens;
+        this.callers = callers;
         this.hasUsers = hasUsers;
     }
 
@@ -62,7 +62,7 @@ public final class ProviderAuthenticator implements Authenticator {
             return own.known(credentials, address);
         }
         return providers.stream().flatMap(provider -> provider.known(credentials).stream()).findFirst()
-                .flatMap(voucher -> tokens.findCaller(store.view(), voucher, means(credentials), address));
+                .flatMap(voucher -> callers.findCaller(store.view(), voucher, means(credentials), address));
     }
 
     private static boolean isForeign(Credentials credentials) {
@@ -86,9 +86,9 @@ public final class ProviderAuthenticator implements Authenticator {
         if (!hasUsers.getAsBoolean()) {
             throw UndecidedException.withoutLeader();
         }
-        return tokens.findCaller(store.view(), voucher, means, address).or(() -> {
+        return callers.findCaller(store.view(), voucher, means, address).or(() -> {
             try {
-                return tokens.findCaller(Outcome.await(store.linearizableView()), voucher, means, address);
+                return callers.findCaller(Outcome.await(store.linearizableView()), voucher, means, address);
             } catch (StoreException e) {
                 throw UndecidedException.withoutLeader();
             }

@@ -1,8 +1,8 @@
 package dev.roster.server.security;
 
-import dev.roster.server.store.KeyRange;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Place.Kind;
+import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;

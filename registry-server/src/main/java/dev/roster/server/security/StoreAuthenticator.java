@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreAuthenticator implements Authenticator {
 
     private final Store store;
-    private final Tokens tokens;
+    private final CallerResolver callers;
     private final PasswordHasher hasher;
     private final AuditLog audit;
     private final VerifiedPasswords<Revision> verified;
@@ -45,10 +45,11 @@ public final class StoreAuthenticator implements Authenticator {
      * @param permits how many passwords are checked at once, 1 or more
      * @param hasUsers false until what was there before this start, or the first admin, is in the store
      */
-    public StoreAuthenticator(Store store, Tokens tokens, PasswordHasher hasher, AuditLog audit, SecureRandom random,
+    public StoreAuthenticator(Store store, CallerResolver callers, PasswordHasher hasher, AuditLog audit,
+            SecureRandom random,
             InstantSource clock, Pause pause, int permits, BooleanSupplier hasUsers) {
         this.store = store;
-        this.tokens = tokens;
+        this.callers = callers;
         this.hasher = hasher;
         this.audit = audit;
         this.verified = new VerifiedPasswords<>(random, clock);
@@ -85,7 +86,7 @@ public final class StoreAuthenticator implements Authenticator {
     public Optional<Caller> known(Credentials credentials, String address) {
         return switch (credentials) {
             case Credentials.Bearer bearer -> TokenSecret.parse(bearer.secret())
-                    .flatMap(secret -> tokens.findCaller(store.view(), secret, address));
+                    .flatMap(secret -> callers.findCaller(store.view(), secret, address));
             case Credentials.Password password -> knownByPassword(password, address);
             case Credentials.Certificate _ -> Optional.empty();
         };
@@ -95,18 +96,18 @@ public final class StoreAuthenticator implements Authenticator {
         ReadView view = store.view();
         StoredUser known = find(view, credentials);
         return known != null && verified.contains(credentials, known.modified())
-                ? Optional.of(tokens.callerOf(view, known, address))
+                ? Optional.of(callers.callerOf(view, known, address))
                 : Optional.empty();
     }
 
     private Caller byToken(Credentials.Bearer bearer, String address) {
         TokenSecret secret = TokenSecret.parse(bearer.secret()).orElseThrow(StoreAuthenticator::unknownToken);
-        Optional<Caller> known = tokens.findCaller(store.view(), secret, address);
+        Optional<Caller> known = callers.findCaller(store.view(), secret, address);
         if (known.isPresent()) {
             return known.get();
         }
         boolean decides = catchUp();
-        return tokens.findCaller(store.view(), secret, address)
+        return callers.findCaller(store.view(), secret, address)
                 .orElseThrow(() -> decides ? unknownToken() : UndecidedException.withoutLeader());
     }
 
@@ -145,7 +146,7 @@ public final class StoreAuthenticator implements Authenticator {
         if (hasher.matches(credentials.password(), user == null ? null : user.password()) && user != null) {
             counted.succeeded(attempt);
             verified.add(credentials, user.modified());
-            return tokens.callerOf(view, user, address);
+            return callers.callerOf(view, user, address);
         }
         counted.failed(attempt);
         if (counted == undecided) {

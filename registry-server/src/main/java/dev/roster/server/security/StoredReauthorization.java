@@ -15,13 +15,13 @@ import java.util.Optional;
 /** Looks at users and tokens in this member's replica. */
 public final class StoredReauthorization implements Reauthorization {
     private final Store store;
-    private final Tokens tokens;
+    private final CallerResolver callers;
     private final InstantSource clock;
 
     /** Makes it. */
-    public StoredReauthorization(Store store, Tokens tokens, InstantSource clock) {
+    public StoredReauthorization(Store store, CallerResolver callers, InstantSource clock) {
         this.store = store;
-        this.tokens = tokens;
+        this.callers = callers;
         this.clock = clock;
     }
 
@@ -56,7 +56,7 @@ public final class StoredReauthorization implements Reauthorization {
         }
         Instant end = token == null
                 ? Objects.requireNonNull(voucher).end()
-                : Tokens.findById(store.view(), token).map(found -> found.token().expiresAt()).orElse(Instant.MIN);
+                : TokenTable.findById(store.view(), token).map(found -> found.token().expiresAt()).orElse(Instant.MIN);
         Instant now = clock.instant();
         Duration left = end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO;
         return left.compareTo(time) < 0 ? left : time;
@@ -73,8 +73,8 @@ public final class StoredReauthorization implements Reauthorization {
             case CERTIFICATE -> Optional.empty();
             case PASSWORD -> StoredUser.find(view, new UserName(caller.name()))
                     .filter(user -> user.modified().value() == caller.userRevision())
-                    .map(user -> tokens.callerOf(view, user, caller.address()));
-            case TOKEN -> token == null ? Optional.empty() : tokens.findCaller(view, token, caller.address());
+                    .map(user -> callers.callerOf(view, user, caller.address()));
+            case TOKEN -> token == null ? Optional.empty() : callers.findCaller(view, token, caller.address());
         };
         return present.orElseThrow(() -> new UnauthenticatedException(
                 "What was shown is no longer accepted: the token was revoked or has expired, or the user was changed"));
@@ -82,12 +82,12 @@ public final class StoredReauthorization implements Reauthorization {
 
     private Optional<Caller> present(ReadView view, Caller caller, Voucher voucher) {
         return clock.instant().isBefore(voucher.end())
-                ? tokens.findCaller(view, voucher, caller.means(), caller.address())
+                ? callers.findCaller(view, voucher, caller.means(), caller.address())
                 : Optional.empty();
     }
 
     @Override
     public Caller named(String name, String address) {
-        return tokens.named(store.view(), name, address);
+        return callers.named(store.view(), name, address);
     }
 }

@@ -46,6 +46,12 @@ public record Token(TokenId id, String user, Role role, String description, Inst
                 TokenScope.of(grants, scope.person()));
     }
 
+    /** Returns the name of the caller that it stands for. */
+    String callerName() {
+        ApplicationName application = scope.application();
+        return application == null ? user : application.toString();
+    }
+
     /** Tells whether it is for a user, and ends with them. */
     boolean isOf(UserName name) {
         return scope.application() == null && user.equals(name.value());

@@ -129,7 +129,7 @@ public final class TokenUses {
     public void store() {
         try {
             ReadView view = store.view();
-            seen.keySet().removeIf(token -> Tokens.findById(view, token).isEmpty());
+            seen.keySet().removeIf(token -> TokenTable.findById(view, token).isEmpty());
             List<Operation> operations = new ArrayList<>();
             for (Map.Entry<TokenId, Use> entry : seen.entrySet()) {
                 TokenId token = entry.getKey();
@@ -139,7 +139,7 @@ public final class TokenUses {
                 }
             }
             view.read(ALL, Integer.MAX_VALUE).keys().stream().map(KeyValue::key)
-                    .filter(key -> Tokens.findById(view, token(key)).isEmpty())
+                    .filter(key -> TokenTable.findById(view, token(key)).isEmpty())
                     .limit((long) STORED_AT_ONCE - Math.min(STORED_AT_ONCE, operations.size()))
                     .forEach(key -> operations.add(new DeleteKeys(key).withoutPrevious()));
             if (!operations.isEmpty()) {

@@ -12,10 +12,7 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
-import dev.roster.server.store.Operation.DeleteKeys;
-import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -32,7 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,20 +48,7 @@ public final class Tokens {
     /** Time to live of a token for which none is asked: a working day. */
     static final Duration DEFAULT_TTL = Duration.ofHours(12);
 
-    /** Most tokens of one user, so that a program that makes one for every request is noticed. */
-    static final int MAX_PER_USER = 1000;
-
-    /**
-     * What the console calls the tokens of its sessions, since its first release. They end when the password of the user is
-     * changed, as sessions do elsewhere; others are those of programs.
-     */
-    static final String SESSION = "console";
-
     private static final int MAX_DESCRIPTION_CHARACTERS = 200;
-    private static final int READ_AT_ONCE = 500;
-
-    /** Expired tokens that the making of a new one clears away: more than one, so that they become fewer. */
-    private static final int SWEPT_AT_ONCE = 16;
 
     /** Tokens of a line that one transaction ends: each takes two operations and a condition. */
     private static final int ENDED_AT_ONCE = 400;
@@ -73,19 +56,12 @@ public final class Tokens {
     private final Store store;
     private final SecureRandom random;
     private final InstantSource clock;
-    private final UsedTokens used;
-    private final RightsResolver resolver = new RightsResolver();
 
-    /**
-     * Makes it.
-     *
-     * @param used learns which tokens are shown
-     */
-    public Tokens(Store store, SecureRandom random, InstantSource clock, UsedTokens used) {
+    /** Makes it. */
+    public Tokens(Store store, SecureRandom random, InstantSource clock) {
         this.store = store;
         this.random = random;
         this.clock = clock;
-        this.used = used;
     }
 
     /**
@@ -162,17 +138,16 @@ public final class Tokens {
         }
         TokenSecret secret = TokenSecret.random(random);
         Token token = new Token(secret.id(), user, granted, checked, now, end, secrets, scope);
-        List<Compare> compares = new ArrayList<>(List.of(notYetThere(secret)));
+        List<Compare> compares = new ArrayList<>();
         if (person == null) {
             compares.add(Compare.exists(StoredUser.key(new UserName(user))));
         }
-        List<Operation> operations = new ArrayList<>(sweep(user, now));
-        operations.add(StoredToken.put(secret, token));
+        List<Operation> operations = new ArrayList<>();
         maker.ifPresent(found -> {
             compares.add(Compare.exists(found.key()));
             operations.add(new TokenLine(user).note(found.token().id(), token.id()));
         });
-        return commit(secret, token, compares, operations);
+        return TokenTable.add(store, secret, token, compares, operations);
     }
 
     /** Returns for whom a token is who is no user of Roster, null for those who are. */
@@ -186,17 +161,6 @@ public final class Tokens {
         }
         throw ForbiddenException.ofGiving("tokens are of users and applications of Roster; whoever comes by a"
                 + " provider shows what that has issued");
-    }
-
-    /** Stores a new token, in the form that members have agreed on. */
-    Issued commit(TokenSecret secret, Token token, List<Compare> compares, List<Operation> operations) {
-        Outcome.await(store.agreeOn(StoredToken.dataVersion(token)));
-        TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
-        if (!result.succeeded()) {
-            throw new AccessConflictException(
-                    "whom the token is for has been deleted, or the token that asks revoked");
-        }
-        return new Issued(secret.text(), token, result.revision().value());
     }
 
     /** Refuses a caller who would give a right to read secrets that they could not give to themselves. */
@@ -213,7 +177,7 @@ public final class Tokens {
         TokenId id = caller.token();
         return id == null
                 ? Optional.empty()
-                : Optional.of(findById(store.view(), id)
+                : Optional.of(TokenTable.findById(store.view(), id)
                         .orElseThrow(() -> new UnauthenticatedException("The token has been revoked")));
     }
 
@@ -242,7 +206,7 @@ public final class Tokens {
         KeyRange range = from == null ? StoredToken.ALL : StoredToken.after(new TokenId(from.after()));
         Instant now = clock.instant();
         List<Token> found = new ArrayList<>();
-        scan(view, range, stored -> {
+        TokenTable.scan(view, range, stored -> {
             if (!stored.isExpired(now) && isFor(caller, stored.token())) {
                 found.add(stored.token());
             }
@@ -260,7 +224,7 @@ public final class Tokens {
      * @return store revision of the change
      */
     public long revoke(Caller caller, TokenId id) {
-        StoredToken stored = findById(Outcome.await(store.linearizableView()), id)
+        StoredToken stored = TokenTable.findById(Outcome.await(store.linearizableView()), id)
                 .filter(found -> isFor(caller, found.token())).orElseThrow(() -> new TokenNotFoundException(id));
         Role role = stored.token().role();
         if (caller.means() == Caller.Means.TOKEN && !id.equals(caller.token())
@@ -273,7 +237,8 @@ public final class Tokens {
     /** Ends a token of an application with all that come of the same first one: whoever renews a stolen one has a successor of it. */
     private long endLine(Token one) {
         TokenId first = Objects.requireNonNullElse(one.scope().first(), one.id());
-        List<Operation> deletions = deletionsOf(Outcome.await(store.linearizableView()), MAX_PER_USER,
+        List<Operation> deletions = TokenTable.deletionsOf(Outcome.await(store.linearizableView()),
+                TokenTable.MAX_PER_USER,
                 token -> token.id().equals(first) || first.equals(token.scope().first()));
         return Outcome.await(store.commit(new Txn(List.of(), deletions, List.of()))).revision().value();
     }
@@ -288,7 +253,7 @@ public final class Tokens {
      */
     public Changed narrow(Caller caller, TokenId id, TokenUses.@Nullable Use use) {
         Outcome.await(store.agreeOn(DataVersion.GRANTS));
-        StoredToken stored = findById(Outcome.await(store.linearizableView()), id)
+        StoredToken stored = TokenTable.findById(Outcome.await(store.linearizableView()), id)
                 .filter(found -> isFor(caller, found.token())).orElseThrow(() -> new TokenNotFoundException(id));
         if (use == null || !stored.token().mayMoreThan(use)) {
             throw new AccessConflictException("token " + id + (use == null
@@ -312,7 +277,8 @@ public final class Tokens {
         TokenLine lines = new TokenLine(first.user());
         while (true) {
             ReadView view = Outcome.await(store.linearizableView());
-            StoredToken present = findById(view, first.id()).orElseThrow(() -> new TokenNotFoundException(first.id()));
+            StoredToken present = TokenTable.findById(view, first.id())
+                    .orElseThrow(() -> new TokenNotFoundException(first.id()));
             List<TokenLine.Link> line = lines.from(view, first.id());
             List<TokenLine.Link> last = line.subList(Math.max(0, line.size() - ENDED_AT_ONCE), line.size());
             List<Compare> compares = new ArrayList<>(List.of(Compare.exists(present.key())));
@@ -328,158 +294,10 @@ public final class Tokens {
         }
     }
 
-    /** Returns the caller that a token stands for in a view, empty if it is not valid in it. */
-    Optional<Caller> findCaller(ReadView view, TokenSecret secret, String address) {
-        return findCaller(view, view.find(secret.key()).map(StoredToken::of), address);
-    }
-
-    /** Returns the caller that a token of this id stands for in a view, empty if it is not valid in it. */
-    Optional<Caller> findCaller(ReadView view, TokenId id, String address) {
-        return findCaller(view, findById(view, id), address);
-    }
-
-    private Optional<Caller> findCaller(ReadView view, Optional<StoredToken> stored, String address) {
-        Instant now = clock.instant();
-        stored.ifPresent(found -> used.note(found.token(), now));
-        return stored.filter(found -> !found.isExpired(now)).flatMap(found -> {
-            ApplicationName application = found.token().scope().application();
-            Person person = found.token().scope().person();
-            if (person != null) {
-                Rights rights = resolver.of(view, person.groups())
-                        .within(found.token().scope().limit(found.token().role()));
-                return Optional.of(new Caller(person.callerName(), rights, Caller.Means.TOKEN, address,
-                        found.token().id(), SecretsRight.NONE, 0));
-            }
-            return application == null
-                    ? StoredUser.find(view, new UserName(found.token().user()))
-                            .filter(user -> found.created().isAfter(user.created()))
-                            .map(user -> caller(found.token(), user.user(), resolver.of(view, user.user()), address))
-                    : StoredApplication.find(view, application)
-                            .filter(known -> found.created().isAfter(known.created()))
-                            .map(known -> new Caller(application.toString(), resolver.of(view, known.application()),
-                                    Caller.Means.TOKEN, address, found.token().id(), found.token().secrets(), 0));
-        });
-    }
-
-    /** Returns the caller that a user is who has shown the password. */
-    Caller callerOf(ReadView view, StoredUser user, String address) {
-        return user.caller(resolver.of(view, user.user()), address);
-    }
-
-    /**
-     * Returns whom a provider has vouched for, empty for an application that is not there.
-     *
-     * @param means what was shown to the provider
-     */
-    Optional<Caller> findCaller(ReadView view, Voucher voucher, Caller.Means means, String address) {
-        return switch (voucher) {
-            case Person person -> Optional.of(new Caller(person.callerName(),
-                    resolver.of(view, person.groups()), means, address, null, SecretsRight.NONE, 0,
-                    person));
-            case Voucher.Workload workload -> StoredApplication.find(view, workload.application())
-                    .map(known -> new Caller(workload.application().toString(),
-                            resolver.of(view, known.application()), means, address, null,
-                            workload.secrets(), 0, workload));
-        };
-    }
-
-    /** Returns a user or an application as a caller who has shown nothing, with no rights if there is none of this name. */
-    Caller named(ReadView view, String name, String address) {
-        Optional<Rights> rights = UserName.isValid(name)
-                ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()))
-                : Voucher.isOfPerson(name)
-                        ? Optional.empty()
-                        : StoredApplication.find(view, ApplicationName.parse(name))
-                                .map(found -> resolver.of(view, found.application()));
-        return new Caller(name, rights.orElse(Rights.of(Role.NONE)), Caller.Means.NONE, address, null,
-                SecretsRight.NONE, 0);
-    }
-
-    /** Returns operations that delete the tokens of a user. */
-    static List<Operation> deletionsOf(ReadView view, UserName user, int limit) {
-        return deletionsOf(view, limit, token -> token.isOf(user));
-    }
-
-    /** Returns operations that delete the tokens of the sessions that a user has in consoles. */
-    static List<Operation> deletionsOfSessions(ReadView view, UserName user, int limit) {
-        return deletionsOf(view, limit, token -> token.isOf(user) && token.description().equals(SESSION));
-    }
-
-    /** Returns operations that delete some tokens. */
-    static List<Operation> deletionsOf(ReadView view, int limit, Predicate<Token> which) {
-        List<Operation> deletions = new ArrayList<>();
-        scan(view, StoredToken.ALL, stored -> {
-            if (which.test(stored.token())) {
-                deletions.add(new DeleteKeys(stored.key()));
-            }
-            return deletions.size() < limit;
-        });
-        return deletions;
-    }
-
-    private static Caller caller(Token token, User user, Rights rights, String address) {
-        SecretsRight gives = rights.allow(Role.ADMIN, Place.EVERYWHERE) ? SecretsRight.EVERYWHERE : user.secrets();
-        return new Caller(user.name().value(), rights.within(token.scope().limit(token.role())), Caller.Means.TOKEN,
-                address, token.id(), token.secrets().within(gives), 0);
-    }
-
     private static boolean isFor(Caller caller, Token token) {
         ApplicationName application = token.scope().application();
         return caller.may(Role.ADMIN, application == null ? Place.EVERYWHERE : Place.of(application.namespace()))
-                || caller.name().equals(holder(token));
-    }
-
-    /** Returns the name of the caller that a token stands for. */
-    private static String holder(Token token) {
-        ApplicationName application = token.scope().application();
-        return application == null ? token.user() : application.toString();
-    }
-
-    static Optional<StoredToken> findById(ReadView view, TokenId id) {
-        return view.read(StoredToken.withId(id), 1).keys().stream().map(StoredToken::of).findFirst();
-    }
-
-    /** An id has 64 bits, of which the key is the beginning: that two are equal is unlikely, but would confuse revocation. */
-    static Compare notYetThere(TokenSecret secret) {
-        return new Compare(StoredToken.withId(secret.id()), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null);
-    }
-
-    /** Returns deletions of some expired tokens, and refuses when a caller of this name has too many that are not. */
-    List<Operation> sweep(String caller, Instant now) {
-        List<Operation> deletions = new ArrayList<>();
-        int[] own = {0};
-        scan(store.view(), StoredToken.ALL, stored -> {
-            if (stored.isExpired(now)) {
-                if (deletions.size() < 2 * SWEPT_AT_ONCE) {
-                    deletions.add(new DeleteKeys(stored.key()));
-                    deletions.add(new TokenLine(stored.token().user()).forget(stored.token().id()));
-                }
-            } else if (holder(stored.token()).equals(caller)) {
-                own[0]++;
-            }
-            return true;
-        });
-        if (own[0] >= MAX_PER_USER) {
-            throw new AccessConflictException(
-                    caller + " has " + own[0] + " tokens; revoke some, the most is " + MAX_PER_USER);
-        }
-        return deletions;
-    }
-
-    private static void scan(ReadView view, KeyRange all, Predicate<StoredToken> goOn) {
-        KeyRange range = all;
-        while (true) {
-            KeysRead read = view.read(range, READ_AT_ONCE);
-            for (KeyValue entry : read.keys()) {
-                if (!goOn.test(StoredToken.of(entry))) {
-                    return;
-                }
-            }
-            if (!read.more()) {
-                return;
-            }
-            range = StoredToken.after(StoredToken.of(read.keys().getLast()).token().id());
-        }
+                || caller.name().equals(token.callerName());
     }
 
     static String checkDescription(@Nullable String description) {

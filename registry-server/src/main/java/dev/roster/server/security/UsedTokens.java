@@ -91,7 +91,7 @@ public final class UsedTokens {
 
     /** One that has ended may have been cleared away, which is no reason to be silent about it. */
     private static boolean isRevoked(ReadView view, Token token, Instant now) {
-        return now.isBefore(token.expiresAt()) && Tokens.findById(view, token.id()).isEmpty();
+        return now.isBefore(token.expiresAt()) && TokenTable.findById(view, token.id()).isEmpty();
     }
 
     private Row<?> row(Token token) {

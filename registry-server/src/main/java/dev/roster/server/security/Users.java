@@ -100,7 +100,7 @@ public final class Users {
             checkAccess(caller, name, role != null || secrets != null, hash != null, present);
             List<Operation> sessions = hash == null || present.isEmpty()
                     ? List.of()
-                    : Tokens.deletionsOfSessions(view, name, Tokens.MAX_PER_USER);
+                    : TokenTable.deletionsOfSessions(view, name, TokenTable.MAX_PER_USER);
             AuditContext.note("user " + name, present.map(user -> state(user.user())).orElse("none"),
                     "role " + (role == null ? "as before" : role.label()) + ", secrets "
                             + (secrets == null ? "as before" : secrets) + (hash == null ? "" : ", new password")
@@ -141,7 +141,7 @@ public final class Users {
                         new Group(group.name(), group.role(), rest, group.createdAt(), group.revision())));
                 operations.add(StoredGroup.leave(name, group.name()));
             }
-            operations.addAll(Tokens.deletionsOf(view, name, Tokens.MAX_PER_USER));
+            operations.addAll(TokenTable.deletionsOf(view, name, TokenTable.MAX_PER_USER));
             TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
             if (result.succeeded()) {
                 return Optional.of(result.revision().value());

@@ -48,7 +48,7 @@ class DirectoryAuthenticatorTest {
         }
     };
     private final Authenticator authenticator = new DirectoryAuthenticator(fixture.authenticator, directory,
-            fixture.store, fixture.tokens, new AuditLog(), fixture.random, fixture, fixture::advance, () -> true);
+            fixture.store, fixture.callers, new AuditLog(), fixture.random, fixture, fixture::advance, () -> true);
 
     @BeforeEach
     void makeGroup() {
@@ -132,7 +132,7 @@ class DirectoryAuthenticatorTest {
 
     @Test
     void endsWhatIsOpenWhenAnAnswerOfTheDirectoryIsOld() {
-        Reauthorization reauthorization = new StoredReauthorization(fixture.store, fixture.tokens, fixture);
+        Reauthorization reauthorization = new StoredReauthorization(fixture.store, fixture.callers, fixture);
         Caller eve = logIn("eve", "there");
 
         assertThat(reauthorization.bound(eve, Duration.ofHours(1))).isEqualTo(HOLDS);

@@ -43,7 +43,7 @@ class GrantsTest {
     private final SecurityFixture fixture = new SecurityFixture();
     private final Grants grants = new Grants(fixture.store, fixture);
     private final Groups groups = new Groups(fixture.store, fixture);
-    private final Applications applications = new Applications(fixture.store, fixture.tokens, fixture.random, fixture);
+    private final Applications applications = new Applications(fixture.store, fixture.random, fixture);
 
     @BeforeEach
     void makeSomebodyWhoMayDoNothing() {

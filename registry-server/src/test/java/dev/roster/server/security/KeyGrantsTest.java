@@ -30,7 +30,8 @@ class KeyGrantsTest {
     private final Grants grants = new Grants(fixture.store, fixture);
 
     @ParameterizedTest
-    @CsvSource({"/app/*, /app/*", "a b, a%20b", "é*, %C3%A9*", "%2a, %2A", "%41%ff*, A%FF*", "%00*, %00*", "100%25, 100%25"})
+    @CsvSource({"/app/*, /app/*", "a b, a%20b", "é*, %C3%A9*", "%2a, %2A", "%41%ff*, A%FF*", "%00*, %00*",
+            "100%25, 100%25"})
     void writesEachNameInOneWay(String given, String written) {
         Grant grant = new Grant(Role.READER, Kind.KV, given);
 
@@ -41,14 +42,16 @@ class KeyGrantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "*", "/a/*/b", "a**", "100%", "%2*", "%zz", "\uD800"})
     void refusesWhatNamesNoKey(String name) {
-        assertThatExceptionOfType(InvalidArgumentException.class).isThrownBy(() -> new Grant(Role.READER, Kind.KV, name))
+        assertThatExceptionOfType(InvalidArgumentException.class)
+                .isThrownBy(() -> new Grant(Role.READER, Kind.KV, name))
                 .withMessageContaining("write %2A for a * in a key");
     }
 
     @Test
     void boundsANameAsItIsWritten() {
         assertThat(new Grant(Role.READER, Kind.KV, "a".repeat(512) + "*").name()).hasSize(513);
-        assertThatExceptionOfType(InvalidArgumentException.class).isThrownBy(() -> new Grant(Role.READER, Kind.KV, " ".repeat(171)));
+        assertThatExceptionOfType(InvalidArgumentException.class)
+                .isThrownBy(() -> new Grant(Role.READER, Kind.KV, " ".repeat(171)));
     }
 
     @Test
@@ -157,7 +160,8 @@ class KeyGrantsTest {
     }
 
     private Caller eveWith(String... granted) {
-        grants.put(ADMIN, SHOP, Holder.of(fixture.user("eve", Role.NONE).name()), Stream.of(granted).map(Grant::parse).toList(), null);
+        grants.put(ADMIN, SHOP, Holder.of(fixture.user("eve", Role.NONE).name()),
+                Stream.of(granted).map(Grant::parse).toList(), null);
         return fixture.logIn("eve", PASSWORD);
     }
 

@@ -24,8 +24,10 @@ final class SecurityFixture implements InstantSource {
     final Users users = new Users(store, hasher, this);
     final MeterRegistry meters = new SimpleMeterRegistry();
     final UsedTokens used = new UsedTokens(store, this, meters);
-    final Tokens tokens = new Tokens(store, random, this, used);
-    final StoreAuthenticator authenticator = new StoreAuthenticator(store, tokens, hasher, new AuditLog(), random, this,
+    final Tokens tokens = new Tokens(store, random, this);
+    final CallerResolver callers = new CallerResolver(this, used);
+    final StoreAuthenticator authenticator = new StoreAuthenticator(store, callers, hasher, new AuditLog(), random,
+            this,
             this::advance, 1, () -> true);
 
     @Override

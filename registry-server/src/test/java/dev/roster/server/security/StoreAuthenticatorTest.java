@@ -221,7 +221,7 @@ class StoreAuthenticatorTest {
     }
 
     private StoreAuthenticator authenticator(Store store, BooleanSupplier hasUsers) {
-        return new StoreAuthenticator(store, fixture.tokens, fixture.hasher, new AuditLog(), fixture.random, fixture,
+        return new StoreAuthenticator(store, fixture.callers, fixture.hasher, new AuditLog(), fixture.random, fixture,
                 fixture::advance, 1, hasUsers);
     }
 

@@ -71,7 +71,7 @@ class StoredAccessTest {
         Grants grants = new Grants(of.store, of);
         grants.put(ADMIN, SHOP, Holder.of(EVE), List.of(Grant.parse("editor items/orders-*")), null);
         grants.put(ADMIN, STOCK, Holder.ofGroup(TEAM), List.of(Grant.parse("application services")), null);
-        Applications applications = new Applications(of.store, of.tokens, of.random, of);
+        Applications applications = new Applications(of.store, of.random, of);
         applications.put(ADMIN, ORDERS, List.of("prod"));
         Duration year = Duration.ofDays(366);
         keep(of, "application", applications.issue(ADMIN, ORDERS, "production", year, false, year).secret());
@@ -131,7 +131,7 @@ class StoredAccessTest {
                 .containsExactly(SHOP);
         assertThat(new Quotas(fixture.store).of(SHOP)).isEqualTo(new NamespaceQuota(10, 20, 30, 40));
 
-        Applications applications = new Applications(fixture.store, fixture.tokens, fixture.random, fixture);
+        Applications applications = new Applications(fixture.store, fixture.random, fixture);
         fixture.advance(Duration.ofDays(1));
         String next = applications.renew(fixture.show(secret(fixture, "application"))).secret();
         assertThat(fixture.show(next).name()).isEqualTo("shop:orders");

@@ -15,7 +15,7 @@ class StoredReauthorizationTest {
     private static final UserName EVE = new UserName("eve");
 
     private final SecurityFixture fixture = new SecurityFixture();
-    private final Reauthorization reauthorization = new StoredReauthorization(fixture.store, fixture.tokens, fixture);
+    private final Reauthorization reauthorization = new StoredReauthorization(fixture.store, fixture.callers, fixture);
 
     @BeforeEach
     void makeUser() {

@@ -185,7 +185,7 @@ class TokensTest {
     void endsWithMoreThanOneTransactionTakes() {
         Tokens.Issued first = fixture.token(caller("eve"), null, null);
         Caller maker = fixture.show(first.secret());
-        for (int i = 1; i < Tokens.MAX_PER_USER; i++) {
+        for (int i = 1; i < TokenTable.MAX_PER_USER; i++) {
             fixture.token(maker, null, null);
         }
 
@@ -288,7 +288,7 @@ class TokensTest {
     @Test
     void boundsHowManyAUserHas() {
         Caller eve = caller("eve");
-        for (int i = 0; i < Tokens.MAX_PER_USER; i++) {
+        for (int i = 0; i < TokenTable.MAX_PER_USER; i++) {
             fixture.token(eve, null, Duration.ofMinutes(1));
         }
 

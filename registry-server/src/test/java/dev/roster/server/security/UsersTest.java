@@ -170,9 +170,9 @@ class UsersTest {
         fixture.user("eve", Role.READER);
         fixture.user("bob", Role.READER);
         Caller eve = fixture.logIn("eve", PASSWORD);
-        String session = fixture.tokens.issue(eve, Tokens.SESSION, null, null).secret();
+        String session = fixture.tokens.issue(eve, TokenTable.SESSION, null, null).secret();
         String program = fixture.tokens.issue(eve, "nightly job", null, null).secret();
-        String another = fixture.tokens.issue(fixture.logIn("bob", PASSWORD), Tokens.SESSION, null, null).secret();
+        String another = fixture.tokens.issue(fixture.logIn("bob", PASSWORD), TokenTable.SESSION, null, null).secret();
 
         users.put(ADMIN, name("eve"), Role.EDITOR, null);
         assertThat(fixture.show(session).name()).as("the password is as it was").isEqualTo("eve");

@@ -16,7 +16,6 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -90,7 +89,8 @@ public final class AuditedStore extends ForwardingStore {
 
     private static int count(List<Operation> branch) {
         return branch.stream()
-                .mapToInt(one -> one instanceof Txn nested ? 1 + count(nested.then()) + count(nested.otherwise()) : 1).sum();
+                .mapToInt(one -> one instanceof Txn nested ? 1 + count(nested.then()) + count(nested.otherwise()) : 1)
+                .sum();
     }
 
     private static boolean mayChange(List<Operation> branch) {
@@ -104,8 +104,8 @@ public final class AuditedStore extends ForwardingStore {
 
     private static boolean mayChange(Operation operation) {
         return switch (operation) {
-            case PutKey _, UpdateKey _, DeleteKeys _ -> true;
-            case Operation.ReadKeys _, Operation.QueryKeys _ -> false;
+            case PutKey _,UpdateKey _,DeleteKeys _ -> true;
+            case Operation.ReadKeys _,Operation.QueryKeys _ -> false;
             case Txn txn -> mayChange(txn.then()) || mayChange(txn.otherwise());
         };
     }

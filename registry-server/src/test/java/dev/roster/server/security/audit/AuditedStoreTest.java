@@ -3,15 +3,14 @@ package dev.roster.server.security.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.roster.server.store.Key;
-import dev.roster.server.store.Compare;
-import dev.roster.server.store.CommandResult.TxnResult;
-import java.util.Collections;
+import dev.roster.server.fixture.Callers;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
-import dev.roster.server.fixture.Callers;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -21,6 +20,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -34,7 +34,8 @@ class AuditedStoreTest extends AuditFixture {
         LeaseId lease = new LeaseId(1);
         Txn otherwise = new Txn(List.of(), List.of(), List.of(new DeleteKeys(KeyRange.of(THING), false)));
 
-        for (Runnable change : List.<Runnable>of(() -> store.commit(PUT), () -> store.commit(otherwise), () -> store.commit(Txn.of(otherwise)),
+        for (Runnable change : List.<Runnable>of(() -> store.commit(PUT), () -> store.commit(otherwise),
+                () -> store.commit(Txn.of(otherwise)),
                 () -> store.grant(new GrantLease(lease, Duration.ofSeconds(10))),
                 () -> store.revoke(new RevokeLeases(List.of(lease))))) {
             assertThatIllegalStateException().isThrownBy(change::run)
@@ -88,7 +89,8 @@ class AuditedStoreTest extends AuditFixture {
         Txn nested = Txn.of(new PutKey(Key.of("other"), Value.of("v")));
         AuditContext.Act act = AuditContext.begin(ADMIN, "thing.put", Map.of(), null);
 
-        TxnResult result = Outcome.await(store.commit(new Txn(List.of(Compare.exists(THING)), List.of(PUT), List.of(PUT, nested))));
+        TxnResult result = Outcome
+                .await(store.commit(new Txn(List.of(Compare.exists(THING)), List.of(PUT), List.of(PUT, nested))));
 
         assertThat(result.succeeded()).isFalse();
         assertThat(result.results()).hasSize(2).hasOnlyElementsOfType(TxnResult.class);
@@ -108,7 +110,8 @@ class AuditedStoreTest extends AuditFixture {
 
     @Test
     void leavesTheEntryToTheEdgeWhenNestedOperationsFillTheTransaction() {
-        Txn full = Txn.of(new Txn(List.of(), Collections.nCopies(Txn.MAX_OPERATIONS - 1, new DeleteKeys(THING)), List.of()));
+        Txn full = Txn
+                .of(new Txn(List.of(), Collections.nCopies(Txn.MAX_OPERATIONS - 1, new DeleteKeys(THING)), List.of()));
         AuditContext.Act act = AuditContext.begin(ADMIN, "thing.delete", Map.of(), null);
 
         assertThat(Outcome.await(store.commit(full)).succeeded()).isTrue();

@@ -1,0 +1,100 @@
+package dev.roster.server.security;
+
+import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.store.ReadView;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Tells which caller a token, a user or a voucher stands for in a view, with the rights that it has there. May be used by any thread, and
+ * never waits.
+ */
+public final class CallerResolver {
+    private final InstantSource clock;
+    private final UsedTokens used;
+    private final RightsResolver resolver = new RightsResolver();
+
+    /**
+     * Makes it.
+     *
+     * @param used learns which tokens are shown
+     */
+    public CallerResolver(InstantSource clock, UsedTokens used) {
+        this.clock = clock;
+        this.used = used;
+    }
+
+    /** Returns the caller that a token stands for in a view, empty if it is not valid in it. */
+    Optional<Caller> findCaller(ReadView view, TokenSecret secret, String address) {
+        return findCaller(view, view.find(secret.key()).map(StoredToken::of), address);
+    }
+
+    /** Returns the caller that a token of this id stands for in a view, empty if it is not valid in it. */
+    Optional<Caller> findCaller(ReadView view, TokenId id, String address) {
+        return findCaller(view, TokenTable.findById(view, id), address);
+    }
+
+    private Optional<Caller> findCaller(ReadView view, Optional<StoredToken> stored, String address) {
+        Instant now = clock.instant();
+        stored.ifPresent(found -> used.note(found.token(), now));
+        return stored.filter(found -> !found.isExpired(now)).flatMap(found -> {
+            ApplicationName application = found.token().scope().application();
+            Person person = found.token().scope().person();
+            if (person != null) {
+                Rights rights = resolver.of(view, person.groups())
+                        .within(found.token().scope().limit(found.token().role()));
+                return Optional.of(new Caller(person.callerName(), rights, Caller.Means.TOKEN, address,
+                        found.token().id(), SecretsRight.NONE, 0));
+            }
+            return application == null
+                    ? StoredUser.find(view, new UserName(found.token().user()))
+                            .filter(user -> found.created().isAfter(user.created()))
+                            .map(user -> caller(found.token(), user.user(), resolver.of(view, user.user()), address))
+                    : StoredApplication.find(view, application)
+                            .filter(known -> found.created().isAfter(known.created()))
+                            .map(known -> new Caller(application.toString(), resolver.of(view, known.application()),
+                                    Caller.Means.TOKEN, address, found.token().id(), found.token().secrets(), 0));
+        });
+    }
+
+    /** Returns the caller that a user is who has shown the password. */
+    Caller callerOf(ReadView view, StoredUser user, String address) {
+        return user.caller(resolver.of(view, user.user()), address);
+    }
+
+    /**
+     * Returns whom a provider has vouched for, empty for an application that is not there.
+     *
+     * @param means what was shown to the provider
+     */
+    Optional<Caller> findCaller(ReadView view, Voucher voucher, Caller.Means means, String address) {
+        return switch (voucher) {
+            case Person person -> Optional.of(new Caller(person.callerName(),
+                    resolver.of(view, person.groups()), means, address, null, SecretsRight.NONE, 0,
+                    person));
+            case Voucher.Workload workload -> StoredApplication.find(view, workload.application())
+                    .map(known -> new Caller(workload.application().toString(),
+                            resolver.of(view, known.application()), means, address, null,
+                            workload.secrets(), 0, workload));
+        };
+    }
+
+    /** Returns a user or an application as a caller who has shown nothing, with no rights if there is none of this name. */
+    Caller named(ReadView view, String name, String address) {
+        Optional<Rights> rights = UserName.isValid(name)
+                ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()))
+                : Voucher.isOfPerson(name)
+                        ? Optional.empty()
+                        : StoredApplication.find(view, ApplicationName.parse(name))
+                                .map(found -> resolver.of(view, found.application()));
+        return new Caller(name, rights.orElse(Rights.of(Role.NONE)), Caller.Means.NONE, address, null,
+                SecretsRight.NONE, 0);
+    }
+
+    private static Caller caller(Token token, User user, Rights rights, String address) {
+        SecretsRight gives = rights.allow(Role.ADMIN, Place.EVERYWHERE) ? SecretsRight.EVERYWHERE : user.secrets();
+        return new Caller(user.name().value(), rights.within(token.scope().limit(token.role())), Caller.Means.TOKEN,
+                address, token.id(), token.secrets().within(gives), 0);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.roster.server.security;
+
+import dev.roster.server.security.AccessException.AccessConflictException;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The tokens in the store: adds them, finds them, and says what deletes them. Who may do so is decided by others. */
+final class TokenTable {
+
+    /** Most tokens of one user, so that a program that makes one for every request is noticed. */
+    static final int MAX_PER_USER = 1000;
+
+    /**
+     * What the console calls the tokens of its sessions, since its first release. They end when the password of the user is
+     * changed, as sessions do elsewhere; others are those of programs.
+     */
+    static final String SESSION = "console";
+
+    private static final int READ_AT_ONCE = 500;
+
+    /** Expired tokens that the making of a new one clears away: more than one, so that they become fewer. */
+    private static final int SWEPT_AT_ONCE = 16;
+
+    private TokenTable() {}
+
+    /**
+     * Stores a new token, in a form that members have agreed on, and clears away some that have expired.
+     *
+     * @param conditions that whom it is for, and who asks, are still there
+     * @param further what else is stored with it
+     */
+    static Tokens.Issued add(Store store, TokenSecret secret, Token token, List<Compare> conditions,
+            List<Operation> further) {
+        List<Compare> compares = new ArrayList<>(conditions);
+        compares.add(notYetThere(secret));
+        List<Operation> operations = sweep(store.view(), token.callerName(), token.createdAt());
+        operations.add(StoredToken.put(secret, token));
+        operations.addAll(further);
+        Outcome.await(store.agreeOn(StoredToken.dataVersion(token)));
+        TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
+        if (!result.succeeded()) {
+            throw new AccessConflictException(
+                    "whom the token is for has been deleted, or the token that asks revoked");
+        }
+        return new Tokens.Issued(secret.text(), token, result.revision().value());
+    }
+
+    /** Returns operations that delete the tokens of a user. */
+    static List<Operation> deletionsOf(ReadView view, UserName user, int limit) {
+        return deletionsOf(view, limit, token -> token.isOf(user));
+    }
+
+    /** Returns operations that delete the tokens of the sessions that a user has in consoles. */
+    static List<Operation> deletionsOfSessions(ReadView view, UserName user, int limit) {
+        return deletionsOf(view, limit, token -> token.isOf(user) && token.description().equals(SESSION));
+    }
+
+    /** Returns operations that delete some tokens. */
+    static List<Operation> deletionsOf(ReadView view, int limit, Predicate<Token> which) {
+        List<Operation> deletions = new ArrayList<>();
+        scan(view, StoredToken.ALL, stored -> {
+            if (which.test(stored.token())) {
+                deletions.add(new DeleteKeys(stored.key()));
+            }
+            return deletions.size() < limit;
+        });
+        return deletions;
+    }
+
+    static Optional<StoredToken> findById(ReadView view, TokenId id) {
+        return view.read(StoredToken.withId(id), 1).keys().stream().map(StoredToken::of).findFirst();
+    }
+
+    /** An id has 64 bits, of which the key is the beginning: that two are equal is unlikely, but would confuse revocation. */
+    private static Compare notYetThere(TokenSecret secret) {
+        return new Compare(StoredToken.withId(secret.id()), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null);
+    }
+
+    /** Returns deletions of some expired tokens, and refuses when a caller of this name has too many that are not. */
+    private static List<Operation> sweep(ReadView view, String caller, Instant now) {
+        List<Operation> deletions = new ArrayList<>();
+        int[] own = {0};
+        scan(view, StoredToken.ALL, stored -> {
+            if (stored.isExpired(now)) {
+                if (deletions.size() < 2 * SWEPT_AT_ONCE) {
+                    deletions.add(new DeleteKeys(stored.key()));
+                    deletions.add(new TokenLine(stored.token().user()).forget(stored.token().id()));
+                }
+            } else if (stored.token().callerName().equals(caller)) {
+                own[0]++;
+            }
+            return true;
+        });
+        if (own[0] >= MAX_PER_USER) {
+            throw new AccessConflictException(
+                    caller + " has " + own[0] + " tokens; revoke some, the most is " + MAX_PER_USER);
+        }
+        return deletions;
+    }
+
+    /** Looks at the tokens of a range, in the order of their ids, until told to stop. */
+    static void scan(ReadView view, KeyRange all, Predicate<StoredToken> goOn) {
+        KeyRange range = all;
+        while (true) {
+            KeysRead read = view.read(range, READ_AT_ONCE);
+            for (KeyValue entry : read.keys()) {
+                if (!goOn.test(StoredToken.of(entry))) {
+                    return;
+                }
+            }
+            if (!read.more()) {
+                return;
+            }
+            range = StoredToken.after(StoredToken.of(read.keys().getLast()).token().id());
+        }
+    }
+}
