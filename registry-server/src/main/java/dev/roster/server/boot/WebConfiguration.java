@@ -2,18 +2,18 @@ package dev.roster.server.boot;
 
 import dev.roster.console.gateway.ServerLink;
 import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.security.Quotas;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.web.BodyBudget;
-import dev.roster.server.web.CallerLimits;
 import dev.roster.server.web.ProblemWriter;
 import dev.roster.server.web.RevisionSource;
+import dev.roster.server.web.Shares;
 import dev.roster.server.web.Shortcuts;
 import dev.roster.server.web.StrictJson;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
-import java.util.Map;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.ServerConnector;
@@ -46,8 +46,8 @@ class WebConfiguration {
     }
 
     @Bean
-    CallerLimits callerLimits(RosterProperties properties) {
-        return new CallerLimits(properties.caller().maxRequests());
+    Shares shares(RosterProperties properties, Quotas quotas, MeterRegistry meters) {
+        return Shares.of(properties.caller().maxRequests(), properties.caller().maxStreams(), quotas, meters);
     }
 
     @Bean

@@ -2,11 +2,7 @@ package dev.roster.server.web;
 
 import dev.roster.server.heavy.HeavyWork;
 import dev.roster.server.security.AuditLog;
-import dev.roster.server.security.NamespaceQuota;
-import dev.roster.server.security.Quotas;
 import dev.roster.server.security.TokenUses;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.stereotype.Component;
@@ -19,8 +15,6 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /** Tells Spring MVC of what every handler below {@code /api} goes through. */
 @Component
 final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
-    /** Requests are short, but for those that wait. */
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final AuditLog audit;
     private final TokenUses uses;
@@ -28,12 +22,12 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
     private final NamespaceLoad load;
     private final HeavyWork work;
 
-    ApiMvc(AuditLog audit, TokenUses uses, Quotas quotas, CallerLimits limits, HeavyWork work, MeterRegistry meters) {
+    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyWork work) {
         this.uses = uses;
         this.work = work;
         this.audit = audit;
-        this.requests = new CallerQuota("requests", limits.maxRequests(), RETRY_AFTER, meters);
-        this.load = new NamespaceLoad("requests", quotas, NamespaceQuota::requests, RETRY_AFTER, meters);
+        this.requests = shares.callerRequests();
+        this.load = shares.namespaceRequests();
     }
 
     @Override

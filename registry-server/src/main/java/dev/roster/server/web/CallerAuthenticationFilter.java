@@ -10,11 +10,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +30,6 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class CallerAuthenticationFilter extends OncePerRequestFilter {
     /** Where the Servlet API has the certificates of a connection. */
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
-    private static final String ACCEPTED = "Send a token (Authorization: Bearer …) or name and password (Basic)";
 
     private final Authenticator authenticator;
     private final SecurityContextRepository contexts;
@@ -65,7 +60,8 @@ final class CallerAuthenticationFilter extends OncePerRequestFilter {
         List<String> headers = Collections.list(request.getHeaders("Authorization"));
         return switch (headers.size()) {
             case 0 -> byCertificate(request).or(() -> authenticator.withoutCredentials(request.getRemoteAddr()));
-            case 1 -> Optional.of(authenticator.authenticate(parse(headers.getFirst()), request.getRemoteAddr()));
+            case 1 -> Optional.of(
+                    authenticator.authenticate(AuthorizationHeader.parse(headers.getFirst()), request.getRemoteAddr()));
             default -> throw new UnauthenticatedException("There is more than one header Authorization");
         };
     }
@@ -82,33 +78,6 @@ final class CallerAuthenticationFilter extends OncePerRequestFilter {
         context.setAuthentication(new CallerAuthentication(caller));
         SecurityContextHolder.setContext(context);
         contexts.saveContext(context, request, response);
-    }
-
-    static Credentials parse(String header) {
-        int space = header.indexOf(' ');
-        String scheme = space < 0 ? header : header.substring(0, space);
-        String rest = space < 0 ? "" : header.substring(space + 1).strip();
-        if (scheme.equalsIgnoreCase("Bearer") && !rest.isEmpty()) {
-            return new Credentials.Bearer(rest);
-        }
-        if (scheme.equalsIgnoreCase("Basic")) {
-            return basic(rest);
-        }
-        throw new UnauthenticatedException(ACCEPTED);
-    }
-
-    private static Credentials basic(String encoded) {
-        try {
-            String text = StandardCharsets.UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(Base64.getDecoder().decode(encoded))).toString();
-            int colon = text.indexOf(':');
-            if (colon >= 0) {
-                return new Credentials.Password(text.substring(0, colon), text.substring(colon + 1));
-            }
-        } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw new UnauthenticatedException("The header Authorization is not valid Basic (RFC 7617) in UTF-8");
-        }
-        throw new UnauthenticatedException("The header Authorization has no colon between name and password");
     }
 
     /** A caller, in the form that Spring Security keeps for the time of a request. It holds no credentials. */

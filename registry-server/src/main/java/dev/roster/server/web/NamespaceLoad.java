@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,11 @@ public final class NamespaceLoad {
         this.retryAfter = retryAfter;
         this.refused = Counter.builder("roster.namespace.refused").tag("what", what)
                 .description("Refusals because a namespace had as much as its quota allows").register(meters);
+    }
+
+    /** Takes one in a namespace, as {@link #take(Collection)} does. */
+    public Runnable take(NamespaceName namespace) {
+        return limit.applyAsInt(quotas.of(namespace)) == NamespaceQuota.NONE ? () -> {} : take(List.of(namespace));
     }
 
     /**

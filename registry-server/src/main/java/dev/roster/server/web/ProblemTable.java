@@ -8,10 +8,11 @@ import org.springframework.stereotype.Component;
 
 /** Finds the problem that an exception stands for, among the mappings of all edges. */
 @Component
-final class ProblemTable {
+public final class ProblemTable {
     private final List<ProblemMapping<?>> mappings;
 
-    ProblemTable(List<ProblemMapping<?>> mappings) {
+    /** Makes it of mappings whose families do not overlap. */
+    public ProblemTable(List<ProblemMapping<?>> mappings) {
         this.mappings = List.copyOf(mappings);
         for (ProblemMapping<?> one : mappings) {
             for (ProblemMapping<?> other : mappings) {
@@ -23,7 +24,7 @@ final class ProblemTable {
     }
 
     /** Returns the problem, empty if the exception belongs to no family. */
-    Optional<ProblemReport> find(Throwable thrown) {
+    public Optional<ProblemReport> find(Throwable thrown) {
         Throwable exception = unwrap(thrown);
         if (exception instanceof ProblemException problem) {
             return Optional.of(problem.report());
@@ -41,7 +42,7 @@ final class ProblemTable {
     }
 
     /** Returns what an asynchronous handler has failed with. */
-    static Throwable unwrap(Throwable thrown) {
+    public static Throwable unwrap(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return (thrown instanceof CompletionException || thrown instanceof ExecutionException) && cause != null
                 ? cause

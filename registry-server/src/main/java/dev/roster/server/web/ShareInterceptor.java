@@ -5,7 +5,6 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ final class ShareInterceptor implements HandlerInterceptor {
             request.setAttribute(HOLDER, holder.get());
             NamespaceName namespace = namespace(request);
             if (namespace != null) {
-                request.setAttribute(NAMESPACE, load.take(List.of(namespace)));
+                request.setAttribute(NAMESPACE, load.take(namespace));
             }
         }
         return true;

@@ -76,7 +76,7 @@ public final class Shortcuts {
         try {
             return switch (shown.size()) {
                 case 0 -> authenticator.withoutCredentials(address);
-                case 1 -> authenticator.known(CallerAuthenticationFilter.parse(shown.getFirst()), address);
+                case 1 -> authenticator.known(AuthorizationHeader.parse(shown.getFirst()), address);
                 default -> Optional.empty();
             };
         } catch (UnauthenticatedException e) {

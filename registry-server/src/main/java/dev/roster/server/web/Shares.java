@@ -1,0 +1,25 @@
+package dev.roster.server.web;
+
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.security.Quotas;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+
+/** What one caller and one namespace may have of this member at the same time, by whichever edge they come. */
+public record Shares(CallerQuota callerRequests, CallerQuota callerStreams, NamespaceLoad namespaceRequests,
+        NamespaceLoad namespaceStreams) {
+
+    /** Requests are short, but for those that wait. */
+    private static final Duration RETRY_REQUEST = Duration.ofSeconds(1);
+
+    /** Streams end now and then. */
+    private static final Duration RETRY_STREAM = Duration.ofSeconds(5);
+
+    /** Makes them with the limits of one caller; those of namespaces are in their quotas. */
+    public static Shares of(int maxRequests, int maxStreams, Quotas quotas, MeterRegistry meters) {
+        return new Shares(new CallerQuota("requests", maxRequests, RETRY_REQUEST, meters),
+                new CallerQuota("streams", maxStreams, RETRY_STREAM, meters),
+                new NamespaceLoad("requests", quotas, NamespaceQuota::requests, RETRY_REQUEST, meters),
+                new NamespaceLoad("streams", quotas, NamespaceQuota::streams, RETRY_STREAM, meters));
+    }
+}
