@@ -87,6 +87,10 @@ logging:
     # What these say at every start is in the report that the server prints itself.
     org.eclipse.jetty: warn
     io.atomix: warn
+    # Whoever reaches the port of a foreign protocol could fill the log with stack traces of what they have sent.
+    io.grpc.netty.NettyServerTransport.connections: warn
+    io.grpc.netty.NettyServerHandler: error
+    io.grpc.netty.NettyServerStream: error
     # They say with each refused call, several times a second, that a member is away: RollCall says it once.
     io.atomix.protocols.raft.roles.FollowerRole: error
     io.atomix.protocols.raft.roles.CandidateRole: error

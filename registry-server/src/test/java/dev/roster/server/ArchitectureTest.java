@@ -175,7 +175,7 @@ class ArchitectureTest {
         check(classes().that().resideInAPackage(in("feed")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("feed"), in("store"), in("argument"), in("security"), in("registry"),
                         in("config"),
-                        in("config.gray")))
+                        in("config.gray"), in("kv")))
                 .because("one stream tells changes of services and configuration, and edges must not know the store"));
     }
 
@@ -251,9 +251,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void edgesDoNotKnowTheStore() {
-        check(noClasses().that().resideInAnyPackage(in("api.."), in("protocol..")).should().dependOnClassesThat()
-                .resideInAPackage(in("store.."))
+    void edgesKnowOfTheStoreOnlyItsValues() {
+        Set<String> values = Set.of("Key", "Value", "KeyRange", "KeyValue", "KeyEvent", "KeyQuery", "Compare", "Txn",
+                "Operation",
+                "OperationResult", "CommandResult", "Revision", "LeaseId", "Lease", "StoreException");
+        DescribedPredicate<JavaClass> ofKeys = describe("values in which the feature kv speaks", type -> values
+                .contains(type.getBaseComponentType().getName().replace(in("store."), "").replaceFirst("\\$.*", "")));
+        check(noClasses().that().resideInAnyPackage(in("api.."), in("protocol..")).should()
+                .dependOnClassesThat(resideInAPackage(in("store..")).and(not(ofKeys)))
                 .because("an edge that wrote keys would go around access checks, limits and audit"));
     }
 
@@ -263,12 +268,34 @@ class ArchitectureTest {
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("api.wire")))
                 .because("each feature's requests and responses change with it; only how records are made is shared"));
         check(slices().matching(ROOT + ".protocol.(*)..").should().notDependOnEachOther()
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("protocol.port")))
                 .because("each facade stands alone and can be switched off"));
         check(noClasses().that().resideInAPackage(in("api..")).should().dependOnClassesThat()
                 .resideInAPackage(in("protocol..")).because("the native API owes nothing to rivals"));
         check(noClasses().that().resideInAPackage(in("protocol..")).should().dependOnClassesThat()
                 .resideInAPackage(in("api.."))
                 .because("a facade speaks for the features, not through the native API"));
+    }
+
+    @Test
+    void theGroundOfProtocolsKnowsNoneOfThemAndNoFeature() {
+        check(classes().that().resideInAPackage(in("protocol")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        platformAnd(in("protocol"), in("argument"), in("security"), in("web"), "io.micrometer.core.."))
+                .because("who gets in is decided alike for every protocol and every transport"));
+        check(classes().that().resideInAPackage(in("protocol.port")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("protocol"), in("protocol.port"), in("security"), in("web"),
+                        "io.micrometer.core..",
+                        "io.grpc..", "io.netty..", "javax.net.ssl.."))
+                .because("a port carries bytes, whatever they mean"));
+    }
+
+    @Test
+    void protocolsLeaveConnectionsToThePort() {
+        check(noClasses().that().resideInAPackage(in("protocol..")).and().resideOutsideOfPackage(in("protocol.port"))
+                .should()
+                .dependOnClassesThat().resideInAnyPackage("io.netty.channel..", "io.grpc.netty..")
+                .because("bytes that go around the port are not counted, and so not bounded"));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.roster.server;
 
 import dev.roster.api.Problem;
 import dev.roster.server.boot.RosterServer;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.port.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -44,17 +46,24 @@ public abstract class ServerTest {
     private static final Path DATA = makeDirectory();
     private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private static volatile @Nullable String adminToken;
+
     @LocalServerPort
     private int port;
 
     @Autowired
     private JsonMapper json;
 
+    @Autowired
+    private Ports ports;
+
     private @Nullable String adminPassword;
 
     @DynamicPropertySource
-    static void useOwnDirectory(DynamicPropertyRegistry registry) {
+    static void useOwnDirectoryAndPorts(DynamicPropertyRegistry registry) {
         registry.add("roster.data-dir", DATA::toString);
+        registry.add("roster.protocol.enabled", () -> "etcd");
+        registry.add("roster.protocol.etcd.port", () -> 0);
     }
 
     @BeforeEach
@@ -72,6 +81,23 @@ public abstract class ServerTest {
     /** Returns the port of the server. */
     protected final int port() {
         return port;
+    }
+
+    /** Returns the port for clients of etcd. */
+    protected final int etcdPort() {
+        return ports.url(Protocol.ETCD).orElseThrow().getPort();
+    }
+
+    /** Returns a token of the first admin that all tests share, so none revokes it. */
+    protected final String adminToken() {
+        String token = adminToken;
+        if (token == null) {
+            token = json.readTree(send(json(asAdmin("/api/v1/tokens"), "POST", """
+                    {"description": "shared by tests", "role": "admin"}""")).body()).required("secret")
+                    .asString();
+            adminToken = token;
+        }
+        return token;
     }
 
     /** Returns the directory of the server. */

@@ -1,5 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.security.Role;
+import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
@@ -30,6 +32,7 @@ final class ProtectedMode {
         RosterProperties properties = Binder.get(environment).bindOrCreate("roster", RosterProperties.class);
         checkListener(environment, properties.security().enabled());
         checkCluster(properties.cluster());
+        checkProtocols(environment);
         ProviderSettings.check(environment, properties.security().enabled());
     }
 
@@ -66,6 +69,22 @@ final class ProtectedMode {
         if (!hasTls(environment)) {
             log.warn("Listening on {} without TLS: passwords and tokens travel in clear text, unless a proxy in front "
                     + "adds TLS (docs/operating/security.md)", shown);
+        }
+    }
+
+    /** Their ports are on the address of the server, so only callers without credentials are left to look at. */
+    private static void checkProtocols(Environment environment) {
+        ProtocolProperties protocols = ProtocolProperties.of(environment);
+        if (protocols.protocols().isEmpty() || protocols.anonymousRole() == Role.NONE) {
+            return;
+        }
+        if (protocols.anonymousNetworks().isEmpty() && !isLoopback(environment.getProperty("server.address"))) {
+            throw new StartRefusedException(
+                    "roster.protocol.anonymous-role lets clients without credentials in as "
+                            + protocols.anonymousRole().label()
+                            + ", and the server would listen beyond this machine (server.address).",
+                    "Say where such clients are: set roster.protocol.anonymous-networks, for example to 10.0.0.0/8."
+                            + " Or remove roster.protocol.anonymous-role.");
         }
     }
 

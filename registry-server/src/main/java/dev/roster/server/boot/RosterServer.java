@@ -5,6 +5,7 @@ import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
+import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -20,7 +21,7 @@ import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoCon
 @SpringBootApplication(scanBasePackages = {"dev.roster.server.boot", "dev.roster.server.web",
         "dev.roster.server.api"}, exclude = UserDetailsServiceAutoConfiguration.class, proxyBeanMethods = false)
 @EnableConfigurationProperties({RosterProperties.class, OidcProperties.class,
-        KubernetesProperties.class, LdapProperties.class, CertificateProperties.class})
+        KubernetesProperties.class, LdapProperties.class, CertificateProperties.class, ProtocolProperties.class})
 public class RosterServer {
 
     /** Runs the server until it is stopped, or a command of {@link OperatorCommand} if the first argument is its name. */

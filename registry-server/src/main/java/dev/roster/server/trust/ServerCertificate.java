@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -85,6 +86,11 @@ public final class ServerCertificate {
     /** Takes care of what a web server shows from now on. */
     public void keep(Server server) {
         Stream.of(server.getConnectors()).map(ServerCertificate::tls).filter(Objects::nonNull).forEach(users::add);
+    }
+
+    /** Returns TLS for one connection to another port, just as the web server speaks it now. To be called while that runs. */
+    public SSLEngine newEngine() {
+        return users.getFirst().newSSLEngine();
     }
 
     /** Measures for how long the one in use is still valid, if there is any. To be called when it has been read. */

@@ -1,0 +1,94 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.KnownCallers;
+import dev.roster.server.protocol.LastingCalls;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.ProtocolAudit;
+import dev.roster.server.protocol.port.Connections;
+import dev.roster.server.protocol.port.Ports;
+import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Authenticator;
+import dev.roster.server.security.Reauthorization;
+import dev.roster.server.security.TokenUses;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.trust.ServerCertificate;
+import dev.roster.server.web.ProblemTable;
+import dev.roster.server.web.RevisionSource;
+import dev.roster.server.web.Shares;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** What all foreign protocols stand on. Each adds its {@link Routes} in a configuration of its own. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol
+class ProtocolConfiguration {
+
+    @Bean
+    KnownCallers knownCallers(Authenticator authenticator, ProtocolProperties properties, RevisionSource revisions) {
+        return new KnownCallers(authenticator, properties.anonymous(), revisions);
+    }
+
+    @Bean
+    LastingCalls lastingCalls(RosterProperties properties, Reauthorization reauthorization, MeterRegistry meters) {
+        return new LastingCalls(properties.watch().maxStreams(), reauthorization, meters);
+    }
+
+    @Bean
+    ProtocolAudit protocolAudit(AuditLog log, ProtocolProperties properties) {
+        return new ProtocolAudit(log, properties.audit());
+    }
+
+    /** Stops before the tasks that store the audit log. */
+    @Bean
+    Ticker protocolAuditTicker(ProtocolAudit audit) {
+        return new Ticker("protocol-audit", audit::sumUp, Duration.ofMinutes(1), audit::sumUp, 1);
+    }
+
+    @Bean
+    Gates gates(ProtocolProperties properties, KnownCallers callers, Shares shares, LastingCalls lasting,
+            ProtocolAudit audit, TokenUses uses,
+            ProblemTable problems, MeterRegistry meters) {
+        Map<Protocol, NamespaceName> namespaces = new EnumMap<>(Protocol.class);
+        properties.protocols()
+                .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
+        return new Gates(namespaces,
+                new Gates.Parts(callers, shares, lasting, audit, uses, problems, Thread::startVirtualThread, meters));
+    }
+
+    @Bean
+    Ticker gateTicker(Gates gates) {
+        return new Ticker("gate-ticker", gates::review, Duration.ofSeconds(1));
+    }
+
+    @Bean
+    Ports ports(ProtocolProperties properties, ServerCertificate serverCertificate, Environment environment,
+            MeterRegistry meters) {
+        Runtime runtime = Runtime.getRuntime();
+        return new Ports(
+                new Connections(properties.maxConnections(), properties.memoryBytes(runtime.maxMemory()), meters),
+                ProtectedMode.hasTls(environment) ? serverCertificate::newEngine : null,
+                Objects.requireNonNullElse(properties.threads(), runtime.availableProcessors()),
+                new DefaultThreadFactory("protocol", true));
+    }
+
+    @Bean
+    ProtocolPorts protocolPorts(Ports ports, LastingCalls lasting, List<Routes> routes, ProtocolProperties properties,
+            RosterProperties roster,
+            ServerProperties server, Environment environment) {
+        return new ProtocolPorts(ports, lasting, routes, ProtocolPorts.addresses(properties, server.getAddress(),
+                roster.cluster(), ProtectedMode.hasTls(environment)));
+    }
+}

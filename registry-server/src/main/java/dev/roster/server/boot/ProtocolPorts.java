@@ -1,0 +1,146 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.protocol.LastingCalls;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.port.Ports;
+import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.store.raft.MemberAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Opens the ports of foreign protocols after the web server, whose TLS they speak, and stops them before it. */
+final class ProtocolPorts implements SmartLifecycle {
+
+    /** For what was begun before a stop. Clients that have vanished never say farewell, and the web server needs its time too. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Logger log = LoggerFactory.getLogger("roster.start");
+
+    private final Ports ports;
+    private final LastingCalls lasting;
+    private final List<Routes> routes;
+    private final Map<Protocol, Ports.Address> addresses;
+    private volatile boolean running;
+
+    ProtocolPorts(Ports ports, LastingCalls lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
+        this.ports = ports;
+        this.lasting = lasting;
+        this.routes = routes;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Returns where each protocol is served.
+     *
+     * @param bound the address of the server, null for all
+     */
+    static Map<Protocol, Ports.Address> addresses(ProtocolProperties properties, @Nullable InetAddress bound,
+            RosterProperties.Cluster cluster, boolean tls) {
+        Map<Protocol, Ports.Address> addresses = new EnumMap<>(Protocol.class);
+        properties.protocols().forEach((protocol, listener) -> {
+            URI url = listener.advertisedUrl();
+            if (url == null) {
+                url = url(tls, Objects.requireNonNullElseGet(properties.advertisedHost(), () -> host(bound, cluster)),
+                        listener.port());
+            }
+            addresses.put(protocol, new Ports.Address(new InetSocketAddress(bound, listener.port()), url));
+        });
+        return addresses;
+    }
+
+    private static String host(@Nullable InetAddress bound, RosterProperties.Cluster cluster) {
+        if (bound != null && !bound.isAnyLocalAddress()) {
+            return bound.getHostAddress();
+        }
+        return cluster.members().stream().filter(member -> member.id().equals(cluster.member()))
+                .map(MemberAddress::host).findFirst()
+                .orElseGet(ProtocolPorts::machineName);
+    }
+
+    private static String machineName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            log.warn(
+                    "This machine does not know its name, so clients are told localhost: set roster.protocol.advertised-host");
+            return "localhost";
+        }
+    }
+
+    private static URI url(boolean tls, String host, int port) {
+        try {
+            URI url = new URI(tls ? "https" : "http", null, host, port, null, null, null);
+            if (url.getPort() != port) {
+                throw new URISyntaxException(host, "more than a host");
+            }
+            return url;
+        } catch (URISyntaxException e) {
+            throw new StartRefusedException(
+                    "Clients would be told to reach this member at '" + host + "', which is no host of a URL.",
+                    "Set roster.protocol.advertised-host to a name or an IP address, without scheme and port.");
+        }
+    }
+
+    @Override
+    public void start() {
+        lasting.resume();
+        addresses.forEach(this::open);
+        running = true;
+    }
+
+    private void open(Protocol protocol, Ports.Address address) {
+        String name = protocol.label();
+        try {
+            ports.open(protocol, address, routes);
+        } catch (IOException e) {
+            throw new StartRefusedException(
+                    "The server cannot listen for clients of %s on %s, port %s: %s.".formatted(name,
+                            address.socket().getHostString(), address.socket().getPort(),
+                            NestedExceptionUtils.getMostSpecificCause(e).getMessage()),
+                    "Stop what listens there, which may be %s itself or another member. Or set roster.protocol.%s.port to a free port."
+                            .formatted(name, name));
+        }
+        log.info("Clients of {} reach this member at {}", name, ports.url(protocol).orElseThrow());
+    }
+
+    /** The ports first, so that a client whose stream ends does not come back here. */
+    @Override
+    public void stop() {
+        running = false;
+        ports.stop();
+        lasting.stop();
+        try {
+            ports.awaitStop(PATIENCE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** As the web server: a context that a test has paused keeps its ports. */
+    @Override
+    public boolean isPauseable() {
+        return false;
+    }
+}

@@ -1,0 +1,14 @@
+package dev.roster.server.protocol;
+
+import java.util.Locale;
+
+/** The protocols of other systems that a member can speak. */
+public enum Protocol {
+    /** etcd v3 and v2. */
+    ETCD;
+
+    /** Returns its name in settings, metrics and the audit log. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

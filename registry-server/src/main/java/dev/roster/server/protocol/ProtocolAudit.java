@@ -1,0 +1,89 @@
+package dev.roster.server.protocol;
+
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * What the audit log tells of foreign protocols. Their clients write thousands of times a second, which would push everything else out
+ * of the log; so ordinary writes can be summed up. Thread-safe.
+ */
+public final class ProtocolAudit {
+
+    /** Most sums that are kept, in some megabytes; writes beyond them have an entry each. */
+    private static final int MAX_SUMS = 10_000;
+
+    /** Audited calls of one caller and action between two sums, beyond which they are ordinary: a script in a loop. */
+    static final int MAX_ALIKE = 60;
+
+    private final AuditLog log;
+    private final Detail detail;
+    private final Map<Alike, Sum> sums = new ConcurrentHashMap<>();
+
+    /** How many audited calls there were since the last sum, by caller and action. */
+    private final Map<List<String>, Integer> entries = new ConcurrentHashMap<>();
+
+    /** How much is told of ordinary writes. */
+    public enum Detail {
+        /** A caller's first write of a kind has an entry; then one entry now and then counts the rest. */
+        SUMMARY,
+        /** Each has an entry, which is stored with it. */
+        EVERY
+    }
+
+    /** Not by address or token, of which one application may have thousands. */
+    private record Alike(Gate gate, String caller, String action, String outcome) {}
+
+    private record Sum(Caller last, long untold) {}
+
+    /** Makes it. */
+    public ProtocolAudit(AuditLog log, Detail detail) {
+        this.log = log;
+        this.detail = detail;
+    }
+
+    /** Writes how many writes there were since the last time, and forgets callers who had none. */
+    public void sumUp() {
+        entries.clear();
+        for (Alike alike : sums.keySet()) {
+            sums.computeIfPresent(alike, (_, sum) -> {
+                if (sum.untold == 0) {
+                    return null;
+                }
+                log.record(sum.last, alike.action, alike.gate.target(Map.of("count", Long.toString(sum.untold))),
+                        alike.outcome);
+                return new Sum(sum.last, 0);
+            });
+        }
+    }
+
+    boolean hasOwnEntry(Caller caller, Operation operation) {
+        return switch (operation.trace()) {
+            case READ, UNAUDITED -> false;
+            case WRITE -> detail == Detail.EVERY;
+            case AUDITED -> detail == Detail.EVERY || operation.role() == Role.ADMIN || entries.size() >= MAX_SUMS
+                    || entries.merge(List.of(caller.name(), operation.action()), 1, Integer::sum) <= MAX_ALIKE;
+        };
+    }
+
+    void tell(AuditContext.Act act, String outcome) {
+        log.record(act, outcome);
+    }
+
+    void count(Gate gate, Caller caller, String action, Supplier<Map<String, String>> target, String outcome) {
+        Sum sum = sums.compute(new Alike(gate, caller.name(), action, outcome), (_, before) -> {
+            if (before != null) {
+                return new Sum(caller, before.untold + 1);
+            }
+            return sums.size() < MAX_SUMS ? new Sum(caller, 0) : null;
+        });
+        if (sum == null || sum.untold == 0) {
+            log.record(caller, action, gate.target(target.get()), outcome);
+        }
+    }
+}

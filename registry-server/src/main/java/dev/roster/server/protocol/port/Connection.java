@@ -1,0 +1,125 @@
+package dev.roster.server.protocol.port;
+
+import dev.roster.server.protocol.Peer;
+import io.grpc.Attributes;
+import io.grpc.ServerCall;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** A connection to a port, with the memory that it holds. It is the peer of the calls of gRPC on it. Thread-safe. */
+public final class Connection implements Peer {
+
+    static final Attributes.Key<Connection> KEY = Attributes.Key.create("roster.connection");
+
+    /** So far below zero that it stays there, whatever is still held and released. */
+    private static final long CLOSED = Long.MIN_VALUE / 2;
+
+    private final Channel channel;
+    private final Connections all;
+    private final String address;
+    private final AtomicLong held = new AtomicLong();
+    private volatile Optional<X509Certificate> certificate = Optional.empty();
+
+    Connection(Channel channel, String address, Connections all) {
+        this.channel = channel;
+        this.address = address;
+        this.all = all;
+    }
+
+    /** Returns the connection that a call has come by. */
+    public static Connection of(ServerCall<?, ?> call) {
+        return Objects.requireNonNull(call.getAttributes().get(KEY));
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public Optional<X509Certificate> certificate() {
+        return certificate;
+    }
+
+    /** Browsers speak HTTP/2 only where TLS agrees on it, and they are given HTTP/1.1. */
+    @Override
+    public boolean mayBeWebPage() {
+        return false;
+    }
+
+    @Override
+    public ScheduledExecutorService executor() {
+        return channel.eventLoop();
+    }
+
+    @Override
+    public void hold(long bytes) {
+        if (bytes != 0 && isOpen(held.getAndAdd(bytes))) {
+            all.count(bytes);
+        }
+    }
+
+    @Override
+    public void release(long bytes) {
+        hold(-bytes);
+    }
+
+    /** Counts it until it closes; tells whether there is room for it. */
+    boolean register() {
+        boolean fits = all.add(this);
+        channel.closeFuture().addListener(_ -> {
+            releaseAll();
+            all.remove(this);
+        });
+        return fits;
+    }
+
+    /** Notes what the client has shown, once the handshake of TLS is over. */
+    void secured(SSLEngine engine) {
+        try {
+            certificate = Optional.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException e) {
+            certificate = Optional.empty();
+        }
+    }
+
+    long held() {
+        return held.get();
+    }
+
+    boolean isOpen() {
+        return isOpen(held.get());
+    }
+
+    private static boolean isOpen(long held) {
+        return held > CLOSED / 2;
+    }
+
+    /** Tells whether it may begin another call. */
+    boolean hasRoom() {
+        return isOpen() && all.hasRoomBeside(held.get());
+    }
+
+    /** Closes it without a farewell: the handlers, which would wait for what is unsent, are passed by. */
+    void cut() {
+        releaseAll();
+        channel.eventLoop().execute(() -> {
+            ChannelHandlerContext first = channel.pipeline().firstContext();
+            var _ = first == null ? channel.close() : first.close();
+        });
+    }
+
+    private void releaseAll() {
+        long before = held.getAndSet(CLOSED);
+        if (isOpen(before)) {
+            all.count(-before);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.roster.server.protocol.port;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Bounds the connections to all ports of a member, and the memory that they hold: requests that are being read or worked on, and
+ * answers that are not sent yet.
+ *
+ * <p>When half of the memory is taken, those that hold much are told that the member is busy. When all of it is, the one that holds most
+ * is cut: a client that never reads would not read a refusal either, and must not keep others out. Thread-safe.
+ */
+public final class Connections {
+
+    /** What a client is told whose connection may begin nothing more. */
+    static final String BUSY = "too many requests and unread answers on this connection; nothing was done";
+
+    /** A connection holds much from this part of the memory on, by division. */
+    private static final int MUCH = 64;
+
+    private static final Logger log = LoggerFactory.getLogger(Connections.class);
+
+    private final int max;
+    private final long maxBytes;
+    private final Set<Connection> all = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private final Counter tooMany;
+    private final Counter tooLarge;
+
+    /**
+     * Makes it.
+     *
+     * @param max most connections, 2 or more; one address may have half of them
+     * @param maxBytes most memory that they hold together
+     */
+    public Connections(int max, long maxBytes, MeterRegistry meters) {
+        this.max = max;
+        this.maxBytes = maxBytes;
+        this.tooMany = dropped("connections", meters);
+        this.tooLarge = dropped("memory", meters);
+        Gauge.builder("roster.protocol.connections", all, Set::size)
+                .description("Open connections of foreign protocols").register(meters);
+        Gauge.builder("roster.protocol.memory", bytes, AtomicLong::get).baseUnit("bytes")
+                .description("Memory that requests and unsent answers of foreign protocols hold").register(meters);
+    }
+
+    private static Counter dropped(String limit, MeterRegistry meters) {
+        return Counter.builder("roster.protocol.dropped").tag("limit", limit)
+                .description("Connections that were closed because of a limit").register(meters);
+    }
+
+    /** Adds one, which is to be removed in any case; tells whether there is room for it. */
+    boolean add(Connection connection) {
+        all.add(connection);
+        boolean fits = byAddress.merge(connection.address(), 1, Integer::sum) <= max / 2 && all.size() <= max;
+        if (!fits) {
+            tooMany.increment();
+        }
+        return fits;
+    }
+
+    void remove(Connection connection) {
+        byAddress.computeIfPresent(connection.address(), (_, count) -> count == 1 ? null : count - 1);
+        all.remove(connection);
+    }
+
+    boolean hasRoomBeside(long held) {
+        return held < maxBytes / MUCH || bytes.get() < maxBytes / 2;
+    }
+
+    /** Counts more memory, or less. */
+    void count(long change) {
+        if (bytes.addAndGet(change) > maxBytes && change > 0) {
+            makeRoom();
+        }
+    }
+
+    void cutAll() {
+        all.forEach(Connection::cut);
+    }
+
+    /** One is enough: it holds at least what was just added. */
+    private synchronized void makeRoom() {
+        if (bytes.get() > maxBytes) {
+            all.stream().max(Comparator.comparingLong(Connection::held)).ifPresent(largest -> {
+                log.warn(
+                        "A connection from {} holds {} bytes and is closed: all together may hold {} (roster.protocol.max-memory)",
+                        largest.address(), largest.held(), maxBytes);
+                tooLarge.increment();
+                largest.cut();
+            });
+        }
+    }
+}

@@ -1,0 +1,319 @@
+package dev.roster.server.protocol.port;
+
+import dev.roster.server.protocol.Peer;
+import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.web.AuthorizationHeader;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A request of HTTP/1.1 and its answer, which is given whole ({@link #respond}) or in pieces ({@link #begin}, {@link #write},
+ * {@link #end}). The answer to {@code HEAD} ends with its headers; what comes after the end is dropped.
+ *
+ * <p>May be used by any thread, and never blocks: what is said goes to the connection's thread in the order of the calls. Arrays are
+ * not copied, so nobody changes them.
+ */
+public final class HttpExchange implements Peer {
+
+    /** With so much unsent, whoever can wait should. */
+    private static final int WRITABLE_BELOW_BYTES = 64 * 1024;
+
+    /** About what the objects around a piece of an answer take. */
+    private static final int PIECE_BYTES = 256;
+
+    /** Most parameters that are read of a query or form. */
+    private static final int MAX_PARAMETERS = 1024;
+
+    private static final Logger log = LoggerFactory.getLogger(HttpExchange.class);
+
+    private final ChannelHandlerContext context;
+    private final Connection connection;
+    private final Ports.Address port;
+    private final HttpRequest request;
+    private final QueryStringDecoder uri;
+    private final String path;
+    private final byte[] body;
+    private final Ending ending;
+    private final AtomicLong unsent = new AtomicLong();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private volatile Runnable onWritable = () -> {};
+
+    // Of the connection's thread.
+    private State state = State.UNANSWERED;
+    private boolean keepAlive;
+
+    private enum State {
+        UNANSWERED, STREAMING, ENDED
+    }
+
+    /** Is told when the whole answer has gone out. */
+    interface Ending {
+        void answered(boolean keepAlive);
+    }
+
+    HttpExchange(ChannelHandlerContext context, Connection connection, Ports.Address port, HttpRequest request,
+            byte[] body, Ending ending) {
+        this.context = context;
+        this.connection = connection;
+        this.port = port;
+        this.request = request;
+        // Clients such as curl leave what is not ASCII as it is.
+        this.uri = new QueryStringDecoder(
+                new String(request.uri().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+        this.path = uri.path();
+        this.body = body;
+        this.ending = ending;
+        this.keepAlive = HttpUtil.isKeepAlive(request);
+    }
+
+    /** Returns the method, such as {@code GET}. */
+    public String method() {
+        return request.method().name();
+    }
+
+    /** Returns the path, decoded as UTF-8. */
+    public String path() {
+        return path;
+    }
+
+    /** Returns the path, still percent-encoded. */
+    public String rawPath() {
+        return uri.rawPath();
+    }
+
+    /** Returns what is behind the question mark, still percent-encoded; empty if there is none. */
+    public String rawQuery() {
+        return uri.rawQuery();
+    }
+
+    /** Returns the parameters of the query; throws {@link IllegalArgumentException} if it is malformed. */
+    public Map<String, List<String>> query() {
+        return parameters(rawQuery());
+    }
+
+    /** Returns the parameters of the body, none if it is no form; throws {@link IllegalArgumentException} if it is malformed. */
+    public Map<String, List<String>> form() {
+        return AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(request), "application/x-www-form-urlencoded")
+                ? parameters(new String(body, StandardCharsets.UTF_8))
+                : Map.of();
+    }
+
+    /** The decoder would take a number sign for the end. */
+    private static Map<String, List<String>> parameters(String text) {
+        return new QueryStringDecoder(text.replace("#", "%23"), StandardCharsets.UTF_8, false, MAX_PARAMETERS, true)
+                .parameters();
+    }
+
+    /** Returns the first header of a name, null if there is none. */
+    public @Nullable String header(String name) {
+        return request.headers().get(name);
+    }
+
+    /** Returns the body, empty if there is none. */
+    public byte[] body() {
+        return body;
+    }
+
+    /** Returns what is in the header {@code Authorization}, null if nothing is. What is neither Basic nor Bearer is taken for a token. */
+    public @Nullable Credentials credentials() {
+        String header = header("Authorization");
+        if (header == null || header.isEmpty()) {
+            return null;
+        }
+        try {
+            return header.indexOf(' ') < 0 ? new Credentials.Bearer(header) : AuthorizationHeader.parse(header);
+        } catch (UnauthenticatedException e) {
+            return new Credentials.Bearer(header);
+        }
+    }
+
+    /** Gives the whole answer. If another one has begun, the connection is cut, so that its client does not take that for whole. */
+    public void respond(int status, Map<String, String> headers, byte[] content) {
+        send(content.length, () -> {
+            HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
+                    HttpResponseStatus.valueOf(status),
+                    isHead() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(content));
+            HttpUtil.setContentLength(response, content.length);
+            return with(headers, response);
+        });
+    }
+
+    /** Gives the whole answer as plain text. */
+    public void respondText(int status, String text) {
+        respond(status, Map.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
+                text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends the headers of an answer whose body comes in pieces. */
+    public void begin(int status, Map<String, String> headers) {
+        if (isHead()) {
+            respond(status, headers, new byte[0]);
+            return;
+        }
+        send(0, () -> {
+            HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
+            // HTTP/1.0, which proxies still speak, has no chunks: the body ends with the connection.
+            boolean chunked = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
+            keepAlive = keepAlive && chunked;
+            HttpUtil.setTransferEncodingChunked(response, chunked);
+            return with(headers, response);
+        });
+    }
+
+    /** Sends a piece of the answer that has begun. */
+    public void write(byte[] piece) {
+        send(piece.length, () -> new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
+    }
+
+    /** Ends the answer that has begun. */
+    public void end() {
+        send(0, () -> LastHttpContent.EMPTY_LAST_CONTENT);
+    }
+
+    /** Tells whether the client keeps up with what is written. */
+    public boolean isWritable() {
+        return unsent.get() < WRITABLE_BELOW_BYTES && connection.isOpen() && !closed.isDone();
+    }
+
+    /** Says what runs on the connection's thread whenever the client has caught up. */
+    public void onWritable(Runnable task) {
+        onWritable = task;
+    }
+
+    /** Has a task run once when the answer has gone out or the client has gone; at once if that is so already. */
+    public void onClose(Runnable task) {
+        var _ = closed.thenRun(task);
+    }
+
+    @Override
+    public String address() {
+        return connection.address();
+    }
+
+    @Override
+    public Optional<X509Certificate> certificate() {
+        return connection.certificate();
+    }
+
+    /**
+     * No page is served here, so every origin is foreign. Where browsers tell none (reads in clear text), their language gives them
+     * away; Node.js sends one too, but with a header that no page can set.
+     */
+    @Override
+    public boolean mayBeWebPage() {
+        String site = header("Sec-Fetch-Site");
+        String host = header("Host");
+        if (header("Origin") != null || (host != null && !port.isMeantBy(host))) {
+            return true;
+        }
+        return site == null
+                ? header("Accept-Language") != null && header("Sec-Fetch-Mode") == null
+                : !site.equals("none");
+    }
+
+    @Override
+    public ScheduledExecutorService executor() {
+        return connection.executor();
+    }
+
+    @Override
+    public void hold(long bytes) {
+        connection.hold(bytes);
+    }
+
+    @Override
+    public void release(long bytes) {
+        connection.release(bytes);
+    }
+
+    void closed() {
+        state = State.ENDED;
+        closed.complete(true);
+    }
+
+    private boolean isHead() {
+        return method().equals("HEAD");
+    }
+
+    private HttpResponse with(Map<String, String> headers, HttpResponse response) {
+        headers.forEach(response.headers()::set);
+        HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keepAlive);
+        return response;
+    }
+
+    private void send(int length, Supplier<HttpObject> piece) {
+        long bytes = (long) PIECE_BYTES + length;
+        connection.hold(bytes);
+        if (!connection.isOpen()) {
+            return;
+        }
+        unsent.addAndGet(bytes);
+        context.executor().execute(() -> {
+            try {
+                transmit(piece, bytes);
+            } catch (RuntimeException e) {
+                // The edge of the task: the client must not wait for an answer that cannot be made.
+                log.error("An answer could not be sent", e);
+                connection.cut();
+            }
+        });
+    }
+
+    private void transmit(Supplier<HttpObject> next, long bytes) {
+        if (state == State.ENDED) {
+            sent(bytes);
+            return;
+        }
+        HttpObject piece = next.get();
+        if (state != (piece instanceof HttpResponse ? State.UNANSWERED : State.STREAMING)) {
+            state = State.ENDED;
+            connection.cut();
+            return;
+        }
+        boolean last = piece instanceof LastHttpContent;
+        state = last ? State.ENDED : State.STREAMING;
+        context.writeAndFlush(piece).addListener(written -> {
+            if (!written.isSuccess()) {
+                connection.cut();
+                return;
+            }
+            sent(bytes);
+            if (last) {
+                ending.answered(keepAlive);
+            }
+        });
+    }
+
+    private void sent(long bytes) {
+        connection.release(bytes);
+        long before = unsent.getAndAdd(-bytes);
+        if (before >= WRITABLE_BELOW_BYTES && before - bytes < WRITABLE_BELOW_BYTES && state == State.STREAMING) {
+            onWritable.run();
+        }
+    }
+}

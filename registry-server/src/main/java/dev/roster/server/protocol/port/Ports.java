@@ -1,0 +1,143 @@
+package dev.roster.server.protocol.port;
+
+import dev.roster.server.protocol.Protocol;
+import io.grpc.Codec;
+import io.grpc.DecompressorRegistry;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** The ports of all protocols, which share their threads and bounds. They can be opened again after a stop. Thread-safe. */
+public final class Ports implements AutoCloseable {
+
+    /** A value of 1.5 MiB and what is around it; protocols refuse less in their own words. */
+    static final int MAX_MESSAGE_BYTES = 2 * 1024 * 1024;
+
+    /** As for the web server: a token of a provider may have several kilobytes. */
+    static final int MAX_HEADER_BYTES = 16 * 1024;
+
+    /** Far above the share of a caller, since beyond it clients wait without being told why. */
+    private static final int MAX_CALLS_PER_CONNECTION = 20_000;
+
+    /** After which a silent client is pinged, so that the streams of one that has vanished end. */
+    private static final Duration PING_AFTER = Duration.ofMinutes(1);
+
+    /** After which a connection of gRPC without calls is closed; its client connects again when it has one. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(30);
+
+    private final Connections connections;
+    private final @Nullable Supplier<SSLEngine> tls;
+    private final EventLoopGroup loops;
+    private final Map<Protocol, Listening> open = new ConcurrentHashMap<>();
+
+    private record Listening(Server server, URI url) {}
+
+    /**
+     * Where a protocol is served.
+     *
+     * @param socket with port 0 for any that is free
+     * @param advertised where clients reach it; port 0 stands for the one that it listens on
+     */
+    public record Address(InetSocketAddress socket, URI advertised) {
+
+        /** On loopback, a request for a foreign name comes from a page that has had its name point here. */
+        boolean isMeantBy(String host) {
+            String name = host.lastIndexOf(':') > host.lastIndexOf(']')
+                    ? host.substring(0, host.lastIndexOf(':'))
+                    : host;
+            return !socket.getAddress().isLoopbackAddress() || NetUtil.isValidIpV4Address(name)
+                    || NetUtil.isValidIpV6Address(name)
+                    || name.equalsIgnoreCase("localhost") || name.equalsIgnoreCase(advertised.getHost());
+        }
+
+        private URI url(int port) {
+            return advertised.getPort() == 0
+                    ? URI.create(advertised.getScheme() + "://" + advertised.getHost() + ":" + port)
+                    : advertised;
+        }
+    }
+
+    /**
+     * Makes it, without a port.
+     *
+     * @param tls asked for each new connection; null for clear text
+     * @param threads how many serve connections
+     */
+    public Ports(Connections connections, @Nullable Supplier<SSLEngine> tls, int threads, ThreadFactory factory) {
+        this.connections = connections;
+        this.tls = tls;
+        this.loops = new MultiThreadIoEventLoopGroup(threads, factory, NioIoHandler.newFactory());
+    }
+
+    /**
+     * Listens for a protocol.
+     *
+     * @param all routes, of which those of this protocol are served
+     * @throws IOException if the port is taken, or not allowed
+     */
+    public void open(Protocol protocol, Address address, List<Routes> all) throws IOException {
+        List<Routes> routes = all.stream().filter(some -> some.protocol() == protocol).toList();
+        Negotiator negotiator = new Negotiator(connections, tls, Routes.handlerOf(routes), address);
+        GrpcMemory memory = new GrpcMemory();
+        Server server = NettyServerBuilder.forAddress(address.socket, negotiator.asCredentials())
+                .channelType(NioServerSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops)
+                .directExecutor()
+                // For gRPC a connection of HTTP/1.1 never ends its handshake; the negotiator has a time of its own.
+                .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES).maxInboundMetadataSize(MAX_HEADER_BYTES)
+                .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
+                // A fixed window: tuning it takes a ping for nearly every small call.
+                .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+                // Memory is counted as it comes over the wire.
+                .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
+                .permitKeepAliveTime(1, TimeUnit.SECONDS).permitKeepAliveWithoutCalls(true)
+                .keepAliveTime(PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                .maxConnectionIdle(MAX_IDLE.toSeconds(), TimeUnit.SECONDS)
+                .addStreamTracerFactory(memory).intercept(memory)
+                .addServices(routes.stream().flatMap(some -> some.grpc().stream()).toList()).build().start();
+        open.put(protocol, new Listening(server, address.url(server.getPort())));
+    }
+
+    /** Returns where clients reach this member by a protocol, empty until it has listened. */
+    public Optional<URI> url(Protocol protocol) {
+        return Optional.ofNullable(open.get(protocol)).map(Listening::url);
+    }
+
+    /** Takes no new connections, and closes each of the others when what was begun on it is answered. */
+    public void stop() {
+        open.values().forEach(port -> port.server.shutdown());
+    }
+
+    /** Waits for the connections of a {@link #stop} to end, and cuts those that take longer. */
+    public void awaitStop(Duration patience) throws InterruptedException {
+        var cutting = loops.schedule(connections::cutAll, patience.toMillis(), TimeUnit.MILLISECONDS);
+        for (Listening port : open.values()) {
+            port.server.awaitTermination(patience.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
+        }
+        cutting.cancel(false);
+    }
+
+    @Override
+    public void close() {
+        stop();
+        connections.cutAll();
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.roster.server.settings;
+
+import dev.roster.server.argument.AddressRange;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.AnonymousAccess;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.ProtocolAudit;
+import dev.roster.server.security.Role;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.net.URI;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * Protocols of other systems, for their own clients.
+ *
+ * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd}.
+ * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. Unless it is said,
+ *     {@code server.address}; if that is all addresses, the host by which the other members know this one, or the name of the machine.
+ * @param anonymousRole Role of clients without credentials in the namespace of their protocol, at most {@code editor}.
+ * @param anonymousNetworks Ranges of addresses from which clients get in without credentials, such as {@code 10.0.0.0/8}. Needed
+ *     for the anonymous role when the server listens beyond loopback.
+ * @param audit How much the audit log tells of ordinary writes.
+ * @param maxConnections Most connections to all these ports together. One address may have half of them.
+ * @param maxMemory Most memory that requests and unsent answers hold together, {@code 64MB} or more. An eighth of the heap, unless it is said.
+ * @param threads How many threads serve the connections. As many as there are processors, unless it is said.
+ * @param etcd Clients of etcd, v3 and v2.
+ */
+@Validated
+@ConfigurationProperties("roster.protocol")
+public record ProtocolProperties(@DefaultValue List<String> enabled, @Nullable String advertisedHost,
+        @DefaultValue("none") Role anonymousRole,
+        @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") ProtocolAudit.Detail audit,
+        @DefaultValue("10000") @Min(2) int maxConnections, @Nullable DataSize maxMemory,
+        @Min(1) @Max(256) @Nullable Integer threads,
+        @DefaultValue @Valid Etcd etcd) {
+
+    /** Room for the largest answer, twice. */
+    private static final DataSize MIN_MEMORY = DataSize.ofMegabytes(64);
+
+    private static final Set<String> NOT_BUILT = Set.of("eureka", "config", "consul", "dns", "nacos", "zookeeper",
+            "apollo");
+
+    public ProtocolProperties {
+        enabled = enabled.stream().filter(name -> !name.isBlank()).toList();
+        anonymousNetworks = List.copyOf(anonymousNetworks);
+        anonymousNetworks.forEach(ProtocolProperties::network);
+        if (anonymousRole == Role.ADMIN) {
+            throw new IllegalArgumentException("anonymous-role is admin, expected none, reader, application or editor");
+        }
+        if (maxMemory != null && maxMemory.compareTo(MIN_MEMORY) < 0) {
+            throw new IllegalArgumentException("max-memory is " + maxMemory + ", expected 64MB or more");
+        }
+    }
+
+    /** What the settings of every protocol have. */
+    public interface Listener {
+
+        /** Returns its port, 0 for any that is free. */
+        int port();
+
+        /** Returns the namespace of its clients. */
+        String namespace();
+
+        /** Returns where clients reach the port, null if that follows from the advertised host. */
+        @Nullable
+        URI advertisedUrl();
+    }
+
+    /**
+     * Clients of etcd, v3 and v2.
+     *
+     * @param port Port for gRPC and HTTP; 0 takes any that is free.
+     * @param namespace Namespace of the keys.
+     * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
+     */
+    public record Etcd(@DefaultValue("2379") @Min(0) @Max(65535) int port, @DefaultValue("default") String namespace,
+            @Nullable URI advertisedUrl) implements Listener {
+
+        public Etcd {
+            var _ = new NamespaceName(namespace);
+            checkUrl(advertisedUrl);
+        }
+    }
+
+    /** Reads them before there are beans. */
+    public static ProtocolProperties of(Environment environment) {
+        return Binder.get(environment).bindOrCreate("roster.protocol", ProtocolProperties.class);
+    }
+
+    /**
+     * Returns the protocols that are switched on, with their settings.
+     *
+     * @throws StartRefusedException if a name is that of none
+     */
+    public Map<Protocol, Listener> protocols() {
+        Map<Protocol, Listener> protocols = new EnumMap<>(Protocol.class);
+        for (String name : enabled) {
+            Protocol protocol = named(name);
+            protocols.put(protocol, switch (protocol) {
+                case ETCD -> etcd;
+            });
+        }
+        return protocols;
+    }
+
+    /** Returns what clients without credentials may do. */
+    public AnonymousAccess anonymous() {
+        return new AnonymousAccess(anonymousRole, anonymousNetworks.stream().map(ProtocolProperties::network).toList());
+    }
+
+    /** Returns the memory for connections, beside a heap of this size. */
+    public long memoryBytes(long heap) {
+        return maxMemory == null ? Math.max(MIN_MEMORY.toBytes(), heap / 8) : maxMemory.toBytes();
+    }
+
+    private static Protocol named(String name) {
+        return Stream.of(Protocol.values()).filter(protocol -> protocol.label().equalsIgnoreCase(name)).findFirst()
+                .orElseThrow(() -> new StartRefusedException("roster.protocol.enabled names " + name + ", which "
+                        + (NOT_BUILT.contains(name)
+                                ? "this version does not speak yet."
+                                : "is no protocol that Roster knows."),
+                        "Name only these: "
+                                + Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(", "))
+                                + "."));
+    }
+
+    private static AddressRange network(String text) {
+        try {
+            return AddressRange.parse(text);
+        } catch (IllegalArgumentException e) {
+            // Without its cause, since the report of a failed start shows only the innermost one.
+            throw new IllegalArgumentException(
+                    "anonymous-networks has " + text + ", expected a range of addresses such as 10.0.0.0/8");
+        }
+    }
+
+    private static void checkUrl(@Nullable URI url) {
+        if (url != null && (url.getHost() == null || !url.toString().matches("https?://[^/?#@]+"))) {
+            throw new IllegalArgumentException("advertised-url is " + url
+                    + ", expected scheme, host and port, such as https://roster-1.example.org:2379");
+        }
+    }
+}
