@@ -1,8 +1,10 @@
 package dev.roster.server.store;
 
 import dev.roster.server.store.StoreException.InvalidCommandException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,13 @@ public final class Key implements Comparable<Key> {
         return wrap(bytes.clone());
     }
 
+    /** Returns a key of a copy of what remains in a buffer, as {@link #of(byte[])} does. The buffer stays as it is. */
+    public static Key of(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return wrap(bytes);
+    }
+
     /** Returns a key of these bytes, which must not change from now on. */
     static Key wrap(byte[] bytes) {
         if (bytes.length == 0 || bytes.length > MAX_BYTES) {
@@ -49,6 +58,33 @@ public final class Key implements Comparable<Key> {
     public boolean startsWith(Key prefix) {
         return bytes.length >= prefix.bytes.length
                 && Arrays.equals(bytes, 0, prefix.bytes.length, prefix.bytes, 0, prefix.bytes.length);
+    }
+
+    /**
+     * Returns the key of these bytes followed by those of another.
+     *
+     * @throws InvalidCommandException if it would be too long
+     */
+    public Key concat(Key rest) {
+        byte[] both = Arrays.copyOf(bytes, bytes.length + rest.bytes.length);
+        rest.copyTo(both, bytes.length);
+        return wrap(both);
+    }
+
+    /** Returns the key of the bytes from one offset, inclusive, to a later one, exclusive. */
+    public Key slice(int from, int to) {
+        Objects.checkFromToIndex(from, to, bytes.length);
+        return wrap(Arrays.copyOfRange(bytes, from, to));
+    }
+
+    /** Returns the first offset, from one on, at which the key has an ASCII character; -1 if there is none. */
+    public int indexOf(char wanted, int from) {
+        for (int i = from; i < bytes.length; i++) {
+            if (bytes[i] == wanted) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** Returns the least key greater than these bytes; it may be one byte longer than a key may otherwise be. */
@@ -83,6 +119,16 @@ public final class Key implements Comparable<Key> {
     /** Returns a copy of the bytes. */
     public byte[] toBytes() {
         return bytes.clone();
+    }
+
+    /** Returns the bytes for reading, without copying them. */
+    public ByteBuffer asBuffer() {
+        return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    }
+
+    /** Copies the bytes into an array, from an offset on. */
+    public void copyTo(byte[] target, int offset) {
+        System.arraycopy(bytes, 0, target, offset, bytes.length);
     }
 
     /** Returns the number of bytes. */

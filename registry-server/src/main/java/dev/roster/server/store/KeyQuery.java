@@ -2,6 +2,7 @@ package dev.roster.server.store;
 
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.StoreException.InvalidCommandException;
+import java.util.Comparator;
 
 /**
  * Which keys of a range are wanted, how many, in which order and how much of each: what the {@code Range} of etcd v3 can
@@ -34,6 +35,18 @@ public record KeyQuery(KeyRange range, int limit, Order order, Detail detail, Bo
 
         /** The order of the keys themselves. */
         public static final Order BY_KEY = new Order(Field.KEY, false);
+
+        /** Returns what compares keys by the field alone. */
+        public Comparator<KeyValue> comparator() {
+            Comparator<KeyValue> ascending = switch (field) {
+                case KEY -> Comparator.comparing(KeyValue::key);
+                case VERSION -> Comparator.comparingLong(KeyValue::version);
+                case CREATED -> Comparator.comparing(KeyValue::created);
+                case MODIFIED -> Comparator.comparing(KeyValue::modified);
+                case VALUE -> Comparator.comparing(KeyValue::value);
+            };
+            return descending ? ascending.reversed() : ascending;
+        }
     }
 
     /** How much of a key is wanted. */
@@ -111,5 +124,10 @@ public record KeyQuery(KeyRange range, int limit, Order order, Detail detail, Bo
     /** Returns the same for keys that came into being from one revision to another, both inclusive. */
     public KeyQuery created(long least, long most) {
         return new KeyQuery(range, limit, order, detail, modified, new Bounds(least, most));
+    }
+
+    /** Returns the same of another range. */
+    public KeyQuery in(KeyRange other) {
+        return new KeyQuery(other, limit, order, detail, modified, created);
     }
 }

@@ -34,6 +34,11 @@ public record KeyRange(Key from, @Nullable Key to) {
         return next.compareTo(from) > 0 ? new KeyRange(next, to) : this;
     }
 
+    /** Tells whether the range can hold no key, because it does not end after it begins. */
+    public boolean isEmpty() {
+        return to != null && from.compareTo(to) >= 0;
+    }
+
     /** Tells whether the range can hold no key but {@link #from}. */
     public boolean isSingleKey() {
         return to != null && to.isSuccessorOf(from);

@@ -3,7 +3,9 @@ package dev.roster.server.store;
 import dev.roster.server.store.OperationResult.KeysFound;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The store at one revision. Reads never wait for writers and all show the same revision. May be used by any thread; it
@@ -27,6 +29,33 @@ public interface ReadView {
 
     /** Reads what a query asks for. It looks at every key of the range. */
     KeysFound query(KeyQuery query);
+
+    /**
+     * Reads what a query would have found in the midst of the transaction that made this revision. Since a transaction writes a key
+     * once, each is either as it is now or as it was one revision before.
+     *
+     * @param written what the transaction had put or deleted by then
+     */
+    KeysFound queryMidway(KeyQuery query, List<KeyRange> written);
+
+    /** Tells whether all of these conditions hold. */
+    boolean holds(List<Compare> compares);
+
+    /** Shows the keys of a range in key order, for as long as the visitor returns true. If it throws, keys may have been missed. */
+    void scan(KeyRange range, Predicate<KeyValue> visitor);
+
+    /** Returns how many keys a read of a range has to pass, deleted ones in the history included; it stops counting at a number. */
+    int span(KeyRange range, int most);
+
+    /** Tells the changes of a range after an earlier revision and up to this one, the oldest first. */
+    void changes(KeyRange range, Revision after, ChangeSink sink);
+
+    /**
+     * Tells the changes of a key up to this revision as far as they are kept, the newest first.
+     *
+     * @return the oldest revision that is kept. The write that the key showed then is told as well, without what was before it
+     */
+    Revision history(Key key, ChangeSink sink);
 
     /** Counts the keys of a range. */
     long count(KeyRange range);

@@ -79,6 +79,9 @@ public interface Store {
     /** Returns a lease, if this member's replica has it. */
     Optional<Lease> findLease(LeaseId id);
 
+    /** Returns the keys that are attached to a lease in this member's replica, in key order. */
+    List<Key> keysOf(LeaseId id);
+
     /** Returns all leases of this member's replica, ordered by id. */
     List<Lease> leases();
 
@@ -136,4 +139,14 @@ public interface Store {
      * @throws RevisionAheadException if this replica has not reached {@code after}
      */
     Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener);
+
+    /**
+     * Opens a place in the history, from which the caller reads changes on a thread of its own.
+     *
+     * @param ranges what to follow, at least one
+     * @param after the last revision that the caller has seen; if it is no longer kept, the first read says so
+     * @param wake called when there may be something to read, once at most after each read, and not before the first. All watches wait
+     *     for it, so it does no more than hand the reading to a thread
+     */
+    ChangeCursor cursor(List<KeyRange> ranges, Revision after, Runnable wake);
 }

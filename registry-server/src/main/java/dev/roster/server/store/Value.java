@@ -1,6 +1,7 @@
 package dev.roster.server.store;
 
 import dev.roster.server.store.StoreException.InvalidCommandException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,13 @@ public final class Value implements Comparable<Value> {
         return wrap(bytes.clone());
     }
 
+    /** Returns a value of a copy of what remains in a buffer, as {@link #of(byte[])} does. The buffer stays as it is. */
+    public static Value of(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return wrap(bytes);
+    }
+
     /** Returns a value of these bytes, which must not change from now on. */
     static Value wrap(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
@@ -66,7 +74,12 @@ public final class Value implements Comparable<Value> {
     /** Compares byte by byte, unsigned; a prefix comes first. */
     @Override
     public int compareTo(Value other) {
-        return Arrays.compareUnsigned(bytes(), other.bytes());
+        int order = Arrays.compareUnsigned(first, other.first);
+        if (order != 0) {
+            return order;
+        }
+        // No further pieces, which is null, come before any.
+        return Arrays.compare(more, other.more, Arrays::compareUnsigned);
     }
 
     /** Returns the bytes, perhaps themselves: they must not be changed. */
@@ -81,8 +94,13 @@ public final class Value implements Comparable<Value> {
         return bytes;
     }
 
+    /** Returns the bytes for reading. Only a value that lies in several pieces is copied for it. */
+    public ByteBuffer asBuffer() {
+        return ByteBuffer.wrap(bytes()).asReadOnlyBuffer();
+    }
+
     /** Copies the bytes into an array, from an offset on. */
-    void copyTo(byte[] target, int offset) {
+    public void copyTo(byte[] target, int offset) {
         System.arraycopy(first, 0, target, offset, first.length);
         if (more != null) {
             int next = offset + PIECE_BYTES;

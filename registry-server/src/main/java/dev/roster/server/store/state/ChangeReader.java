@@ -1,5 +1,6 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Revision;

@@ -7,28 +7,24 @@ import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the conditions of a transaction hold, in the newest state. */
+/** Decides whether the conditions of a transaction hold at a revision. */
 final class CompareCheck {
 
     private CompareCheck() {}
 
-    static boolean allHold(KeyIndex keys, List<Compare> compares) {
+    static boolean allHold(KeyIndex keys, List<Compare> compares, long revision) {
         for (Compare compare : compares) {
-            if (!holds(keys, compare)) {
+            if (!holds(keys, compare, revision)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean holds(KeyIndex keys, Compare compare) {
-        if (compare.range().isSingleKey()) {
-            KeyChain chain = keys.find(compare.range().from());
-            return holdsFor(chain == null ? null : chain.newest().current, compare);
-        }
+    private static boolean holds(KeyIndex keys, Compare compare, long revision) {
         boolean any = false;
         for (KeyChain chain : keys.in(compare.range())) {
-            KeyValue present = chain.newest().current;
+            KeyValue present = chain.at(revision);
             if (present != null) {
                 if (!holdsFor(present, compare)) {
                     return false;

@@ -44,6 +44,10 @@ final class KeyIndex {
 
     /** Returns the keys of a range; none if it ends before it begins. */
     Collection<KeyChain> in(KeyRange range) {
+        if (range.isSingleKey()) {
+            KeyChain chain = find(range.from());
+            return chain == null ? List.of() : List.of(chain);
+        }
         Key to = range.to();
         if (to == null) {
             return ordered.tailMap(range.from(), true).values();

@@ -7,6 +7,7 @@ import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Carries a {@link KeyQuery} out in one pass, holding at most twice as many keys as are wanted. */
@@ -19,14 +20,19 @@ final class QueryRun {
 
     private QueryRun(KeyQuery query) {
         this.query = query;
-        this.order = query.order().equals(KeyQuery.Order.BY_KEY) ? null : comparator(query.order());
+        this.order = query.order().equals(KeyQuery.Order.BY_KEY) ? null : query.order().comparator();
     }
 
     /** Queries keys as of a revision that the caller knows to be kept. */
     static KeysFound run(KeyIndex keys, KeyQuery query, long revision) {
+        return run(keys, query, chain -> chain.at(revision));
+    }
+
+    /** Queries keys, each in the version that is chosen for it. */
+    static KeysFound run(KeyIndex keys, KeyQuery query, Function<KeyChain, @Nullable KeyValue> version) {
         QueryRun run = new QueryRun(query);
         for (KeyChain chain : keys.in(query.range())) {
-            KeyValue keyValue = chain.at(revision);
+            KeyValue keyValue = version.apply(chain);
             if (keyValue != null) {
                 run.meet(keyValue);
             }
@@ -71,16 +77,5 @@ final class QueryRun {
         if (found.size() > query.limit()) {
             found = new ArrayList<>(found.subList(0, query.limit()));
         }
-    }
-
-    private static Comparator<KeyValue> comparator(KeyQuery.Order order) {
-        Comparator<KeyValue> ascending = switch (order.field()) {
-            case KEY -> Comparator.comparing(KeyValue::key);
-            case VERSION -> Comparator.comparingLong(KeyValue::version);
-            case CREATED -> Comparator.comparing(KeyValue::created);
-            case MODIFIED -> Comparator.comparing(KeyValue::modified);
-            case VALUE -> (one, other) -> one.value().compareTo(other.value());
-        };
-        return order.descending() ? ascending.reversed() : ascending;
     }
 }

@@ -21,6 +21,7 @@ public final class RangeSet {
     /** Returns the set of all keys in any of these ranges. */
     public static RangeSet of(List<KeyRange> ranges) {
         List<KeyRange> sorted = new ArrayList<>(ranges);
+        sorted.removeIf(KeyRange::isEmpty);
         sorted.sort(Comparator.comparing(KeyRange::from));
         List<KeyRange> disjoint = new ArrayList<>(sorted.size());
         for (KeyRange range : sorted) {

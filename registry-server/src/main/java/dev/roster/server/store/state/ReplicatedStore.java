@@ -1,5 +1,6 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.GrantLease;
@@ -11,6 +12,7 @@ import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.Lease.LeaseStatus;
@@ -90,6 +92,11 @@ public final class ReplicatedStore implements Store {
     }
 
     @Override
+    public List<Key> keysOf(LeaseId id) {
+        return machine.keysOf(id);
+    }
+
+    @Override
     public List<Lease> leases() {
         return machine.leases().stream().sorted(Comparator.comparingLong(lease -> lease.id().value())).toList();
     }
@@ -156,5 +163,10 @@ public final class ReplicatedStore implements Store {
     @Override
     public Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener) {
         return watches.watch(ranges, after, filter, listener);
+    }
+
+    @Override
+    public ChangeCursor cursor(List<KeyRange> ranges, Revision after, Runnable wake) {
+        return watches.cursor(ranges, after, wake);
     }
 }

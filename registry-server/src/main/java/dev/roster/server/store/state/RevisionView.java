@@ -1,6 +1,9 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.ChangeSink;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyQuery;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -11,8 +14,10 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +77,73 @@ final class RevisionView implements ReadView {
         KeysFound found = QueryRun.run(contents.keys, query, revision.value());
         contents.checkKept(revision);
         return found;
+    }
+
+    @Override
+    public KeysFound queryMidway(KeyQuery query, List<KeyRange> written) {
+        RangeSet done = RangeSet.of(written);
+        long before = revision.value() - 1;
+        KeysFound found = QueryRun.run(contents.keys, query,
+                chain -> chain.at(done.contains(chain.newest().key) ? revision.value() : before));
+        contents.checkKept(before);
+        return found;
+    }
+
+    @Override
+    public boolean holds(List<Compare> compares) {
+        boolean holds = CompareCheck.allHold(contents.keys, compares, revision.value());
+        contents.checkKept(revision);
+        return holds;
+    }
+
+    @Override
+    public void scan(KeyRange range, Predicate<KeyValue> visitor) {
+        for (KeyChain chain : contents.keys.in(range)) {
+            KeyValue keyValue = chain.at(revision.value());
+            if (keyValue != null && !visitor.test(keyValue)) {
+                break;
+            }
+        }
+        contents.checkKept(revision);
+    }
+
+    @Override
+    public int span(KeyRange range, int most) {
+        int span = 0;
+        for (Iterator<KeyChain> chains = contents.keys.in(range).iterator(); span < most && chains.hasNext(); span++) {
+            chains.next();
+        }
+        return span;
+    }
+
+    @Override
+    public void changes(KeyRange range, Revision after, ChangeSink sink) {
+        contents.checkKept(after);
+        new ChangeReader(contents, RangeSet.of(List.of(range)), sink).read(after.value(), revision.value());
+    }
+
+    @Override
+    public Revision history(Key key, ChangeSink sink) {
+        KeyChain chain = contents.keys.find(key);
+        for (Version version = chain == null ? null : chain.newest(); version != null; version = version.previous) {
+            if (version.revision > revision.value()) {
+                continue;
+            }
+            Revision at = new Revision(version.revision);
+            KeyEvent event = version.event();
+            if (!contents.keeps(new Revision(version.revision - 1))) {
+                // What is older may be in memory yet, on this member and not on others.
+                if (event.current() != null) {
+                    sink.changed(at, List.of(new KeyEvent(key, event.current(), null)));
+                }
+                break;
+            }
+            if (!sink.changed(at, List.of(event))) {
+                break;
+            }
+        }
+        contents.checkKept(revision);
+        return contents.oldest();
     }
 
     @Override

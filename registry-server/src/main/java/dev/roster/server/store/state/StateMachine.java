@@ -1,5 +1,6 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.ExpireLeases;
 import dev.roster.server.store.CommandResult;

@@ -84,7 +84,7 @@ final class TxnRun {
     private record Branch(boolean holds, List<Operation> operations, List<Branch> nested) {}
 
     private Branch plan(Txn txn) {
-        boolean holds = CompareCheck.allHold(contents.keys, txn.compares());
+        boolean holds = CompareCheck.allHold(contents.keys, txn.compares(), Long.MAX_VALUE);
         List<Operation> operations = holds ? txn.then() : txn.otherwise();
         List<Branch> nested = List.of();
         for (Operation operation : operations) {

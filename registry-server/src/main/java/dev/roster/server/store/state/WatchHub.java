@@ -1,9 +1,9 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
@@ -32,7 +32,7 @@ final class WatchHub implements ApplyListener {
 
     private final StateMachine machine;
     private final Executor executor;
-    private final RangeIndex<RunningWatch> index = new RangeIndex<>();
+    private final RangeIndex<HistoryCursor> index = new RangeIndex<>();
     private final AtomicLong watches = new AtomicLong();
     private final SerialTask dispatcher;
 
@@ -49,22 +49,37 @@ final class WatchHub implements ApplyListener {
 
     /** Begins a watch, as {@link Store#watch} says. */
     Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener) {
-        if (ranges.isEmpty()) {
-            throw new InvalidCommandException("ranges", "empty", "at least one range");
-        }
-        ReadView start = machine.viewAt(after);
-        RunningWatch watch = new RunningWatch(this, watches.incrementAndGet(), RangeSet.of(ranges), start.revision(),
+        RunningWatch watch = new RunningWatch(this, watches.incrementAndGet(), setOf(ranges),
+                machine.viewAt(after).revision(),
                 filter, listener);
-        for (KeyRange range : watch.ranges().ranges()) {
-            index.add(range, watch.id(), watch);
-        }
+        add(watch.cursor());
         watch.begin();
         return watch;
     }
 
-    void remove(RunningWatch watch) {
-        for (KeyRange range : watch.ranges().ranges()) {
-            index.remove(range, watch.id());
+    /** Opens a cursor, as {@link Store#cursor} says. */
+    ChangeCursor cursor(List<KeyRange> ranges, Revision after, Runnable wake) {
+        HistoryCursor cursor = new HistoryCursor(this, watches.incrementAndGet(), setOf(ranges), after, wake);
+        add(cursor);
+        return cursor;
+    }
+
+    private static RangeSet setOf(List<KeyRange> ranges) {
+        if (ranges.isEmpty()) {
+            throw new InvalidCommandException("ranges", "empty", "at least one range");
+        }
+        return RangeSet.of(ranges);
+    }
+
+    private void add(HistoryCursor cursor) {
+        for (KeyRange range : cursor.ranges().ranges()) {
+            index.add(range, cursor.id(), cursor);
+        }
+    }
+
+    void remove(HistoryCursor cursor) {
+        for (KeyRange range : cursor.ranges().ranges()) {
+            index.remove(range, cursor.id());
         }
     }
 

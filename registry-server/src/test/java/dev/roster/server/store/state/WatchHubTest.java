@@ -205,7 +205,7 @@ class WatchHubTest {
         RunningWatch watch = new RunningWatch(hub, 1, RangeSet.of(List.of(key("k"))), new Revision(1), WatchFilter.ALL,
                 listener);
 
-        watch.mark(3);
+        watch.cursor().mark(3);
         executor.runAll();
         watch.begin();
         executor.runAll();

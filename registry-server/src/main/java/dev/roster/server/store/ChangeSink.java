@@ -1,10 +1,8 @@
-package dev.roster.server.store.state;
+package dev.roster.server.store;
 
-import dev.roster.server.store.KeyEvent;
-import dev.roster.server.store.Revision;
 import java.util.List;
 
-/** Told of changes by {@link StateMachine#readChanges}. */
+/** Told of changes that are read from the history. */
 @FunctionalInterface
 public interface ChangeSink {
 
