@@ -11,10 +11,11 @@ public interface ChangeCursor extends AutoCloseable {
     /**
      * Tells the changes after {@link #position}, until the sink has enough or a bounded number of revisions was looked at.
      *
+     * @param upTo no change of a later revision is told
      * @return whether there are revisions left to look at; the owner is not woken for these
      * @throws RevisionCompactedException if changes that were not told are no longer kept
      */
-    boolean read(ChangeSink sink);
+    boolean read(long upTo, ChangeSink sink);
 
     /** Returns the revision up to which everything was told. */
     Revision position();

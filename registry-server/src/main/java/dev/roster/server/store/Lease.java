@@ -15,6 +15,12 @@ public record Lease(LeaseId id, Duration ttl) {
     public static final int MEMORY_BYTES = 176;
 
     /**
+     * A lease that has held a key with this prefix is punctual: it ends on time, however many others do. Clients let their own keys lapse
+     * on purpose, so that says nothing about the network.
+     */
+    public static final Key PUNCTUAL_PREFIX = Key.of("kv/");
+
+    /**
      * A lease and how long it has to live.
      *
      * @param lease the lease

@@ -1,7 +1,7 @@
 package dev.roster.server.store;
 
 /**
- * Names a lease. Chosen by the proposer, at random, and never reused within a cluster.
+ * Names a lease. Chosen by the proposer, at random; only clients of etcd choose ids themselves, and may use one again once it is free.
  *
  * @param value 0 means no lease
  */

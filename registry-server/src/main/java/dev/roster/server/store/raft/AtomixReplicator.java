@@ -298,6 +298,11 @@ public final class AtomixReplicator implements Replicator {
         return replica;
     }
 
+    /** Returns how many bytes keys, values and leases may take. */
+    public long stateLimit() {
+        return quota.limit();
+    }
+
     /** Returns how the leader judges leases; fails with a {@link dev.roster.server.store.StoreException} without one. */
     public CompletableFuture<ExpiryState> expiryState() {
         return expiry.state();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * When leases end, in the memory of the leader alone. Nothing here is logged: a keep-alive moves a deadline, and only the
@@ -21,6 +22,10 @@ final class LeaseDeadlines {
 
     private final ConcurrentHashMap<LeaseId, Deadline> deadlines = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
+    private final Predicate<LeaseId> punctual;
+
+    /** How many leases were punctual at the last count. */
+    private volatile int punctualCounted;
 
     /**
      * Until then no lease that was there at the last count can be overdue, and none is ending; a hundred thousand need not be
@@ -32,8 +37,10 @@ final class LeaseDeadlines {
      * Makes an empty table.
      *
      * @param nanoTime a clock that never jumps, such as {@link System#nanoTime}
+     * @param punctual tells the leases whose end is never held back
      */
-    LeaseDeadlines(LongSupplier nanoTime) {
+    LeaseDeadlines(LongSupplier nanoTime, Predicate<LeaseId> punctual) {
+        this.punctual = punctual;
         this.nanoTime = nanoTime;
         this.calmUntil = nanoTime.getAsLong();
     }
@@ -91,29 +98,36 @@ final class LeaseDeadlines {
     /**
      * How many leases there are.
      *
-     * @param live those that are not ending
+     * @param live those that are neither ending nor punctual
      * @param overdue those of them whose time is over
+     * @param punctualOverdue punctual ones whose time is over
      */
-    record Census(int live, int overdue) {}
+    record Census(int live, int overdue, int punctualOverdue) {}
 
     /** Counts the leases. */
     Census census() {
         long now = nanoTime.getAsLong();
         if (now - calmUntil < 0) {
-            return new Census(deadlines.size(), 0);
+            return new Census(Math.max(0, deadlines.size() - punctualCounted), 0, 0);
         }
         int live = 0;
         int overdue = 0;
+        int punctualLive = 0;
+        int punctualOverdue = 0;
         boolean ending = false;
         long next = now + GrantLease.MIN_TTL.toNanos();
-        for (Deadline deadline : deadlines.values()) {
+        for (var entry : deadlines.entrySet()) {
+            Deadline deadline = entry.getValue();
             if (deadline.ending) {
                 ending = true;
                 continue;
             }
+            int ifPunctual = punctual.test(entry.getKey()) ? 1 : 0;
             live++;
+            punctualLive += ifPunctual;
             if (now - deadline.nanos >= 0) {
                 overdue++;
+                punctualOverdue += ifPunctual;
             } else if (deadline.nanos - next < 0) {
                 next = deadline.nanos;
             }
@@ -121,7 +135,8 @@ final class LeaseDeadlines {
         if (!ending && overdue == 0) {
             calmUntil = next;
         }
-        return new Census(live, overdue);
+        punctualCounted = punctualLive;
+        return new Census(live - punctualLive, overdue - punctualOverdue, punctualOverdue);
     }
 
     /**
@@ -129,13 +144,14 @@ final class LeaseDeadlines {
      * returned again.
      *
      * @param limit most leases wanted
+     * @param punctualOnes whether those are wanted that are punctual, or the others
      */
-    List<LeaseId> takeExpired(int limit) {
+    List<LeaseId> takeExpired(int limit, boolean punctualOnes) {
         long now = nanoTime.getAsLong();
         List<LeaseId> expired = new ArrayList<>();
         for (var entry : deadlines.entrySet()) {
             Deadline deadline = entry.getValue();
-            if (!deadline.ending && now - deadline.nanos >= 0
+            if (!deadline.ending && now - deadline.nanos >= 0 && punctual.test(entry.getKey()) == punctualOnes
                     && deadlines.replace(entry.getKey(), deadline, new Deadline(deadline.nanos, deadline.ttl, true))) {
                 expired.add(entry.getKey());
                 if (expired.size() == limit) {
@@ -144,6 +160,12 @@ final class LeaseDeadlines {
             }
         }
         return expired;
+    }
+
+    /** Tells whether the end of a lease is being proposed: not so of one that was granted anew under the same id. */
+    boolean isEnding(LeaseId id) {
+        Deadline deadline = deadlines.get(id);
+        return deadline != null && deadline.ending;
     }
 
     /** Takes back that leases are ending, because their end could not be proposed; they are judged again at once. */

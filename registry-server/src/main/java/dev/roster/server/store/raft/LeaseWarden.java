@@ -67,7 +67,7 @@ final class LeaseWarden {
             Silence silence, LongSupplier nanoTime, HoldBackRules rules, MeterRegistry meters) {
         this.replica = replica;
         this.proposals = proposals;
-        this.deadlines = new LeaseDeadlines(nanoTime);
+        this.deadlines = new LeaseDeadlines(nanoTime, replica::isPunctual);
         this.holdBack = new HoldBack(rules, nanoTime);
         this.silence = silence;
         this.metrics = new LeaseMetrics(meters, this::state);
@@ -150,7 +150,7 @@ final class LeaseWarden {
             return;
         }
         for (ExpireLeases again = unresolved.poll(); again != null; again = unresolved.poll()) {
-            end(again);
+            end(new ExpireLeases(again.term(), again.ids().stream().filter(deadlines::isEnding).toList()));
         }
         if (silence.isOn()) {
             if (silence.ends()) {
@@ -160,14 +160,19 @@ final class LeaseWarden {
             return;
         }
         LeaseDeadlines.Census census = deadlines.census();
-        boolean mayEnd = holdBack.mayEnd(census.live(), census.overdue());
-        if (!mayEnd || census.overdue() == 0 || !silence.hasMajority() || silence.isOn()) {
+        boolean mayEnd = holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;
+        if ((!mayEnd && census.punctualOverdue() == 0) || !silence.hasMajority() || silence.isOn()) {
             // Asked again: the process may have stood still since, which makes all leases overdue.
             return;
         }
-        ExpireLeases expired = new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER));
-        holdBack.ended(expired.ids().size());
-        end(expired);
+        if (mayEnd) {
+            ExpireLeases expired = new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, false));
+            holdBack.ended(expired.ids().size());
+            end(expired);
+        }
+        if (census.punctualOverdue() > 0) {
+            end(new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, true)));
+        }
     }
 
     private void end(ExpireLeases expired) {
@@ -180,7 +185,7 @@ final class LeaseWarden {
             } else {
                 LOG.debug("{} expired leases could not be ended, trying again", expired.ids().size(), error);
                 deadlines.putBack(expired.ids());
-                holdBack.ended(-expired.ids().size());
+                holdBack.ended(-(int) expired.ids().stream().filter(id -> !replica.isPunctual(id)).count());
             }
         });
     }
@@ -218,7 +223,8 @@ final class LeaseWarden {
                     .description("Leases that ended because nobody kept them alive")
                     .register(registry);
             Gauge.builder("roster.lease.live", state, now -> now.get().leases())
-                    .description("Leases that the leader watches").strongReference(true).register(registry);
+                    .description("Leases that the leader watches, without those of keys").strongReference(true)
+                    .register(registry);
             Gauge.builder("roster.lease.overdue", state, now -> now.get().overdue())
                     .description("Leases whose time is over and that have not been ended")
                     .strongReference(true).register(registry);

@@ -96,6 +96,10 @@ final class StateQuota {
         return Math.clamp((heap - OTHER_BYTES) / 2, LEAST_FITTING_BYTES, MAX_BYTES);
     }
 
+    long limit() {
+        return limit;
+    }
+
     /** Says when the state has become full, and when there is a little more room again than that it comes and goes. */
     void look() {
         long size = stateBytes.getAsLong();

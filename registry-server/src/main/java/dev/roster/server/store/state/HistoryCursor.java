@@ -58,19 +58,29 @@ final class HistoryCursor implements ChangeCursor {
         }
     }
 
-    boolean isMarked() {
+    /** Passes over all that was dispatched, unless some of it concerns this cursor. Returns whether it did. */
+    boolean skip() {
+        long dispatched = hub.dispatched();
+        if (isMarked()) {
+            return false;
+        }
+        told = new Revision(Math.max(told.value(), dispatched));
+        return true;
+    }
+
+    private boolean isMarked() {
         return pending.get() != NONE;
     }
 
     @Override
-    public boolean read(ChangeSink sink) {
+    public boolean read(long upTo, ChangeSink sink) {
         // The order matters. Whatever was dispatched before the mark is taken has been marked; and every revision that was
         // marked before is there afterwards. So having looked at all that is there, this cursor owes nothing but later marks.
         long dispatched = hub.dispatched();
         long from = pending.getAndSet(NONE);
         Revision present = hub.machine().view().revision();
-        long unconcerned = from == NONE ? dispatched : from - 1;
-        told = hub.machine().readChanges(new Revision(Math.max(told.value(), unconcerned)), LOOKED_AT_PER_READ, ranges,
+        long after = Math.max(told.value(), from == NONE ? dispatched : from - 1);
+        told = hub.machine().readChanges(new Revision(after), Math.clamp(upTo - after, 0, LOOKED_AT_PER_READ), ranges,
                 sink);
         boolean more = present.isAfter(told);
         if (more) {

@@ -188,6 +188,12 @@ final class KeySpace implements StateMachine {
     }
 
     @Override
+    public boolean isPunctual(LeaseId id) {
+        LeaseTable.Holding holding = contents.leases.find(id);
+        return holding != null && holding.punctual;
+    }
+
+    @Override
     public List<Key> keysOf(LeaseId id) {
         LeaseTable.Holding holding = contents.leases.find(id);
         return holding == null ? List.of() : holding.keys();

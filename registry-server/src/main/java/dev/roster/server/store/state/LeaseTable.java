@@ -45,11 +45,17 @@ final class LeaseTable {
         /** Most leases hold one key or none: a set for one takes an eighth of the memory of a growing one. */
         private volatile Set<Key> keys = Set.of();
 
+        /** See {@link Lease#PUNCTUAL_PREFIX}. No part of the state, and no command depends on it. */
+        volatile boolean punctual;
+
         private Holding(Lease lease) {
             this.lease = lease;
         }
 
         void attach(Key key) {
+            if (key.startsWith(Lease.PUNCTUAL_PREFIX)) {
+                punctual = true;
+            }
             Set<Key> now = keys;
             if (now instanceof ConcurrentHashMap.KeySetView) {
                 now.add(key);

@@ -84,14 +84,18 @@ final class RunningWatch implements Watch {
         if (closed) {
             return false;
         }
-        if (!progressRequested.getAndSet(false) && !cursor.isMarked()) {
+        boolean requested = progressRequested.getAndSet(false);
+        if (cursor.skip()) {
+            if (requested) {
+                call(() -> listener.onProgress(cursor.position()));
+            }
             return false;
         }
         List<Told> batch = new ArrayList<>();
         boolean more = false;
         RevisionCompactedException compacted = null;
         try {
-            more = cursor.read((revision, events) -> {
+            more = cursor.read(Long.MAX_VALUE, (revision, events) -> {
                 List<KeyEvent> wanted = filter.of(events);
                 if (!wanted.isEmpty()) {
                     batch.add(new Told(revision, wanted));

@@ -67,6 +67,9 @@ public interface StateMachine {
     /** Returns the keys that are attached to a lease, in key order: as of about now, not of one revision. */
     List<Key> keysOf(LeaseId id);
 
+    /** Tells whether a lease is {@linkplain Lease#PUNCTUAL_PREFIX punctual}. */
+    boolean isPunctual(LeaseId id);
+
     /** Returns all leases, in no order, as a copy. */
     List<Lease> leases();
 

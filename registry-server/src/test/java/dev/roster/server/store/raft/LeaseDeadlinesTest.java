@@ -19,17 +19,17 @@ class LeaseDeadlinesTest {
 
     // Near the overflow of nanoTime, which may be any number.
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1000);
-    private final LeaseDeadlines deadlines = new LeaseDeadlines(nanos::get);
+    private final LeaseDeadlines deadlines = new LeaseDeadlines(nanos::get, _ -> false);
 
     @Test
     void endsALeaseAtItsDeadlineAndNotBefore() {
         deadlines.start(A, TTL);
 
         pass(TTL.minusNanos(1));
-        assertThat(deadlines.takeExpired(10)).isEmpty();
+        assertThat(deadlines.takeExpired(10, false)).isEmpty();
 
         pass(Duration.ofNanos(1));
-        assertThat(deadlines.takeExpired(10)).containsExactly(A);
+        assertThat(deadlines.takeExpired(10, false)).containsExactly(A);
     }
 
     @Test
@@ -40,28 +40,28 @@ class LeaseDeadlinesTest {
         assertThat(deadlines.renew(A)).isTrue();
 
         pass(Duration.ofSeconds(9));
-        assertThat(deadlines.takeExpired(10)).isEmpty();
+        assertThat(deadlines.takeExpired(10, false)).isEmpty();
     }
 
     @Test
     void doesNotBringBackALeaseWhoseEndIsProposed() {
         deadlines.start(A, TTL);
         pass(TTL);
-        deadlines.takeExpired(10);
+        deadlines.takeExpired(10, false);
 
         assertThat(deadlines.renew(A)).isFalse();
-        assertThat(deadlines.takeExpired(10)).isEmpty();
+        assertThat(deadlines.takeExpired(10, false)).isEmpty();
     }
 
     @Test
     void judgesAgainWhenTheEndCouldNotBeProposed() {
         deadlines.start(A, TTL);
         pass(TTL);
-        deadlines.takeExpired(10);
+        deadlines.takeExpired(10, false);
 
         deadlines.putBack(List.of(A));
 
-        assertThat(deadlines.takeExpired(10)).containsExactly(A);
+        assertThat(deadlines.takeExpired(10, false)).containsExactly(A);
     }
 
     @Test
@@ -72,9 +72,9 @@ class LeaseDeadlinesTest {
         deadlines.begin(List.of(new Lease(A, TTL), new Lease(B, TTL)));
 
         pass(Duration.ofSeconds(9));
-        assertThat(deadlines.takeExpired(10)).isEmpty();
+        assertThat(deadlines.takeExpired(10, false)).isEmpty();
         pass(Duration.ofSeconds(1));
-        assertThat(deadlines.takeExpired(10)).containsExactlyInAnyOrder(A, B);
+        assertThat(deadlines.takeExpired(10, false)).containsExactlyInAnyOrder(A, B);
     }
 
     @Test
@@ -83,9 +83,9 @@ class LeaseDeadlinesTest {
         deadlines.start(B, TTL);
         pass(TTL);
 
-        assertThat(deadlines.takeExpired(1)).hasSize(1);
-        assertThat(deadlines.takeExpired(1)).hasSize(1);
-        assertThat(deadlines.takeExpired(1)).isEmpty();
+        assertThat(deadlines.takeExpired(1, false)).hasSize(1);
+        assertThat(deadlines.takeExpired(1, false)).hasSize(1);
+        assertThat(deadlines.takeExpired(1, false)).isEmpty();
     }
 
     @Test
@@ -103,32 +103,32 @@ class LeaseDeadlinesTest {
         deadlines.start(A, TTL);
         pass(TTL.minusMillis(1));
         deadlines.start(B, GrantLease.MIN_TTL);
-        assertThat(deadlines.census()).isEqualTo(new Census(2, 0));
+        assertThat(deadlines.census()).isEqualTo(new Census(2, 0, 0));
 
         pass(Duration.ofMillis(1));
-        assertThat(deadlines.census()).isEqualTo(new Census(2, 1));
+        assertThat(deadlines.census()).isEqualTo(new Census(2, 1, 0));
 
-        deadlines.takeExpired(10);
-        assertThat(deadlines.census()).isEqualTo(new Census(1, 0));
+        deadlines.takeExpired(10, false);
+        assertThat(deadlines.census()).isEqualTo(new Census(1, 0, 0));
         deadlines.putBack(List.of(A));
-        assertThat(deadlines.census()).isEqualTo(new Census(2, 1));
+        assertThat(deadlines.census()).isEqualTo(new Census(2, 1, 0));
 
         deadlines.remove(List.of(A));
-        assertThat(deadlines.census()).isEqualTo(new Census(1, 0));
+        assertThat(deadlines.census()).isEqualTo(new Census(1, 0, 0));
         pass(GrantLease.MIN_TTL);
-        assertThat(deadlines.census()).isEqualTo(new Census(1, 1));
+        assertThat(deadlines.census()).isEqualTo(new Census(1, 1, 0));
     }
 
     @Test
     void countsALeaseThatIsGrantedAfterACountWithoutAny() {
-        assertThat(deadlines.census()).isEqualTo(new Census(0, 0));
+        assertThat(deadlines.census()).isEqualTo(new Census(0, 0, 0));
 
         pass(Duration.ofMillis(1));
         deadlines.start(A, GrantLease.MIN_TTL);
-        assertThat(deadlines.census()).isEqualTo(new Census(1, 0));
+        assertThat(deadlines.census()).isEqualTo(new Census(1, 0, 0));
 
         pass(GrantLease.MIN_TTL);
-        assertThat(deadlines.census()).isEqualTo(new Census(1, 1));
+        assertThat(deadlines.census()).isEqualTo(new Census(1, 1, 0));
     }
 
     private void pass(Duration time) {

@@ -8,10 +8,14 @@ import dev.roster.server.store.Command.ExpireLeases;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import dev.roster.server.store.state.StateMachine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -495,5 +499,57 @@ class LeaseWardenTest {
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 0, TTL, TTL)).hasMessageContaining("minimum");
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 1, Duration.ZERO, TTL)).hasMessageContaining("window");
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 1, TTL, Duration.ZERO)).hasMessageContaining("maxHold");
+    }
+
+    private void attachKeysOfClients(List<LeaseId> ids) {
+        ids.forEach(id -> apply(Txn.of(new PutKey(Key.of("kv/shop/keys/" + id), Value.EMPTY, id))));
+    }
+
+    @Test
+    void keysThatLapseTogetherHoldNothingBack() {
+        grant(210);
+        attachKeysOfClients(ids(1, 200));
+
+        pass(TTL.plusSeconds(1));
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void leasesOfKeysNeitherHideAMassFailureNorWaitForItsEnd() {
+        grant(1030);
+        attachKeysOfClients(ids(1, 1000));
+        pass(Duration.ofSeconds(20));
+        warden.renew(ids(1, 1000));
+
+        pass(TTL.plusSeconds(1));
+
+        assertThat(warden.state().heldBack()).isTrue();
+        assertThat(alive()).isEqualTo(30);
+    }
+
+    @Test
+    void theLongestTimeToLiveDoesNotOverflow() {
+        apply(new GrantLease(new LeaseId(1), GrantLease.LONGEST_TTL));
+
+        pass(TTL);
+
+        assertThat(warden.remaining(new LeaseId(1))).contains(GrantLease.LONGEST_TTL.minus(TTL));
+    }
+
+    @Test
+    void anEndThatIsProposedAgainSparesANewLeaseOfTheSameId() {
+        grant(1);
+        List<Proposal> proposals = new ArrayList<>();
+        held = proposals;
+        pass(TTL.plusSeconds(1));
+        held = null;
+        apply(proposals.getFirst().command());
+        grant(1);
+
+        proposals.getFirst().result().completeExceptionally(new OutcomeUnknownException("no answer"));
+        pass(Duration.ofSeconds(1));
+
+        assertThat(alive()).isOne();
     }
 }

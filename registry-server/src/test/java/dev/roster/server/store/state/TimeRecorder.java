@@ -51,6 +51,11 @@ final class TimeRecorder implements StateMachine {
     }
 
     @Override
+    public boolean isPunctual(LeaseId id) {
+        return empty.isPunctual(id);
+    }
+
+    @Override
     public List<Key> keysOf(LeaseId id) {
         return empty.keysOf(id);
     }
