@@ -1,10 +1,13 @@
 package dev.roster.server.feed;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ItemStatus;
 import dev.roster.server.config.gray.GrayChanges;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayView;
+import dev.roster.server.kv.KeyException.AnswerTooLargeException;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
@@ -16,6 +19,7 @@ import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -26,12 +30,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Shows services and configuration together, as they are at one revision and as they change from there. Following from the
+ * Shows services, configuration and keys together, as they are at one revision and as they change from there. Following from the
  * revision of a snapshot misses nothing and repeats nothing. May be used by any thread; nothing here waits.
  */
 public final class ChangeFeed {
+    /** Most keys of a snapshot, and most bytes of them. Who follows more lists them in pages, and follows from that revision. */
+    private static final int MAX_SNAPSHOT_KEYS = 10_000;
+    private static final int MAX_SNAPSHOT_BYTES = 4 * 1024 * 1024;
+
     private final Store store;
     private final Reauthorization reauthorization;
 
@@ -50,7 +59,25 @@ public final class ChangeFeed {
         return new Snapshot(view.revision().value(), interest.services().stream().map(registry::service).toList(),
                 interest.items().stream()
                         .map(item -> new ItemStatus(item, config.findRelease(item).orElse(null)))
-                        .toList());
+                        .toList(),
+                keys(view, interest.keys()));
+    }
+
+    private static List<KeysStatus> keys(ReadView view, List<KeyInterest> interests) {
+        List<KeysStatus> all = new ArrayList<>();
+        int count = 0;
+        long bytes = 0;
+        for (KeyInterest interest : interests) {
+            Tree tree = interest.tree();
+            List<KeyValue> keys = view.read(tree.stored(interest.range()), MAX_SNAPSHOT_KEYS + 1).keys();
+            count += keys.size();
+            bytes += keys.stream().mapToLong(tree::bytesOf).sum();
+            if (count > MAX_SNAPSHOT_KEYS || bytes > MAX_SNAPSHOT_BYTES) {
+                throw new AnswerTooLargeException(MAX_SNAPSHOT_KEYS, MAX_SNAPSHOT_BYTES);
+            }
+            all.add(new KeysStatus(interest, keys.stream().map(tree::relative).toList()));
+        }
+        return all;
     }
 
     /**
@@ -70,7 +97,10 @@ public final class ChangeFeed {
             ranges.add(ConfigChanges.range(item));
             ranges.add(GrayChanges.range(item));
         });
-        Guard guard = new Guard(new Decoder(listener, interest.client(), store::view), conditions,
+        interest.keys().forEach(keys -> ranges.add(keys.tree().stored(keys.range())));
+        List<Tree> trees = interest.keys().stream().map(KeyInterest::tree).distinct().toList();
+        trees.forEach(tree -> tree.checkKept(store.view(), after));
+        Guard guard = new Guard(new Decoder(listener, interest.client(), trees, store::view), conditions,
                 () -> reauthorization.holds(caller), listener::onDismissed);
         Watch watch = store.watch(ranges, new Revision(after), guard);
         try {
@@ -86,6 +116,7 @@ public final class ChangeFeed {
     private static void requireReader(Caller caller, Interest interest) {
         interest.services().forEach(service -> caller.require(Role.READER, service.place()));
         interest.items().forEach(item -> caller.require(Role.READER, item.place()));
+        interest.keys().forEach(keys -> keys.tree().require(caller, Tree.READ, keys.range()));
     }
 
     /** Lets changes through until the caller has lost a right: one after that is not told, however soon it comes. For one watch. */
@@ -146,7 +177,7 @@ public final class ChangeFeed {
     }
 
     /** Turns changes of keys into those of instances and items. */
-    private record Decoder(ChangeListener listener, GrayClient client, Supplier<ReadView> view)
+    private record Decoder(ChangeListener listener, GrayClient client, List<Tree> trees, Supplier<ReadView> view)
             implements
                 WatchListener {
         @Override
@@ -156,9 +187,15 @@ public final class ChangeFeed {
             List<InstanceEvent> instances = events.stream().map(RegistryChanges::decodeInstance)
                     .flatMap(Optional::stream).toList();
             List<ItemStatus> items = items(events);
-            if (!services.isEmpty() || !instances.isEmpty() || !items.isEmpty()) {
-                listener.onChange(new Change(revision.value(), services, instances, items));
+            List<KeyChange> keys = trees.isEmpty() ? List.of() : events.stream().flatMap(this::keyChange).toList();
+            if (!services.isEmpty() || !instances.isEmpty() || !items.isEmpty() || !keys.isEmpty()) {
+                listener.onChange(new Change(revision.value(), services, instances, items, keys));
             }
+        }
+
+        private Stream<KeyChange> keyChange(KeyEvent event) {
+            return trees.stream().filter(tree -> tree.contains(event.key()))
+                    .map(tree -> new KeyChange(tree.namespace(), tree.relative(event)));
         }
 
         /** Decodes versions, which everybody gets, and then steps of gray releases of the other items. */
@@ -191,15 +228,29 @@ public final class ChangeFeed {
      * @param services services whose definition changed, in the order of the change
      * @param instances changed instances, in the order of the change
      * @param items changed items, in the order of the change
+     * @param keys changed keys, in the order of the change, each once
      */
     public record Change(long revision, List<ServiceEvent> services, List<InstanceEvent> instances,
-            List<ItemStatus> items) {
+            List<ItemStatus> items, List<KeyChange> keys) {
         public Change {
             services = List.copyOf(services);
             instances = List.copyOf(instances);
             items = List.copyOf(items);
+            keys = List.copyOf(keys);
+        }
+
+        /** Makes one without keys. */
+        public Change(long revision, List<ServiceEvent> services, List<InstanceEvent> instances,
+                List<ItemStatus> items) {
+            this(revision, services, instances, items, List.of());
         }
     }
+
+    /** A change of a key of a namespace. */
+    public record KeyChange(NamespaceName namespace, KeyEvent event) {}
+
+    /** The keys that there are in a range, in key order. */
+    public record KeysStatus(KeyInterest interest, List<KeyValue> keys) {}
 
     /**
      * Receives what a subscription sees. Calls come one at a time, in the order of revisions, on a thread of the store that
@@ -237,11 +288,14 @@ public final class ChangeFeed {
      * @param revision the store revision that this shows
      * @param services each service of the interest, in its order
      * @param items each item of the interest, in its order
+     * @param keys each range of keys of the interest, in its order
      */
-    public record Snapshot(long revision, List<RegisteredService> services, List<ItemStatus> items) {
+    public record Snapshot(long revision, List<RegisteredService> services, List<ItemStatus> items,
+            List<KeysStatus> keys) {
         public Snapshot {
             services = List.copyOf(services);
             items = List.copyOf(items);
+            keys = List.copyOf(keys);
         }
     }
 }

@@ -8,15 +8,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * What somebody wants to follow: at least one service or item, whether or not it exists yet.
+ * What somebody wants to follow: at least one service, item or range of keys, whether or not it exists yet.
  *
  * @param services services whose instances are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
  * @param items configuration items that are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
  * @param client as whom: what gray releases choose by
+ * @param keys ranges of keys that are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
  */
-public record Interest(List<ServiceKey> services, List<ItemKey> items, GrayClient client) {
+public record Interest(List<ServiceKey> services, List<ItemKey> items, GrayClient client, List<KeyInterest> keys) {
 
-    /** Most services, and most items, of one interest: each is a range that the store compares with every change. */
+    /** Most services, most items, and most ranges of keys of one interest: each is a range that the store compares with every change. */
     public static final int MAX_TARGETS = 1000;
 
     /** Makes an interest of somebody whom no gray release chooses. */
@@ -24,15 +25,22 @@ public record Interest(List<ServiceKey> services, List<ItemKey> items, GrayClien
         this(services, items, GrayClient.UNKNOWN);
     }
 
+    /** Makes an interest without keys. */
+    public Interest(List<ServiceKey> services, List<ItemKey> items, GrayClient client) {
+        this(services, items, client, List.of());
+    }
+
     /** Drops what is named twice; refuses nothing at all and too much with {@link InvalidArgumentException}. */
     public Interest {
         checkSize("services", services);
         checkSize("configs", items);
-        if (services.isEmpty() && items.isEmpty()) {
+        checkSize("keys", keys);
+        if (services.isEmpty() && items.isEmpty() && keys.isEmpty()) {
             throw new InvalidArgumentException("services", "no service and no item", "at least one service or item");
         }
         services = List.copyOf(new LinkedHashSet<>(services));
         items = List.copyOf(new LinkedHashSet<>(items));
+        keys = List.copyOf(new LinkedHashSet<>(keys));
     }
 
     private static void checkSize(String field, List<?> targets) {

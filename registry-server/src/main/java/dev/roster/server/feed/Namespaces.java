@@ -2,6 +2,7 @@ package dev.roster.server.feed;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Tells which namespaces there are: those that hold an instance or an item, and the default one. */
+/** Tells which namespaces there are: those that hold an instance, an item or a key, and the default one. */
 public final class Namespaces {
     private final Store store;
 
@@ -25,6 +26,7 @@ public final class Namespaces {
         ReadView view = store.view();
         SortedSet<NamespaceName> all = new TreeSet<>(new RegistryView(view).namespaces());
         all.addAll(new ConfigView(view).namespaces());
+        all.addAll(Tree.namespaces(view));
         all.add(NamespaceName.DEFAULT);
         return new Listing(view.revision().value(),
                 all.stream().filter(one -> caller.rights().allowSomewhere(Role.READER, one, null)).toList());

@@ -1,6 +1,6 @@
 /**
  * What edges need of the store across features: how fresh a read is, which namespaces there are, and the stream of changes
- * to services and configuration at once.
+ * to services, configuration and keys at once.
  *
  * <p>Offers {@link dev.roster.server.feed.ReadFence}, {@link dev.roster.server.feed.Namespaces} and
  * {@link dev.roster.server.feed.ChangeFeed}. It is a package of its own because features must not know one another and

@@ -1,0 +1,87 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.kv.KeyBrowser;
+import dev.roster.server.kv.KeyEdits;
+import dev.roster.server.kv.KeyElections;
+import dev.roster.server.kv.KeyLeases;
+import dev.roster.server.kv.KeyLimits;
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.KeyWatches;
+import dev.roster.server.kv.Keys;
+import dev.roster.server.kv.Scans;
+import dev.roster.server.security.Reauthorization;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.raft.AtomixReplicator;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Keys and values. */
+@Configuration(proxyBeanMethods = false)
+class KeysConfiguration {
+
+    /** Long ranges that may wait for their turn: some seconds of work. */
+    private static final int MAX_WAITING_SCANS = 256;
+
+    /** Leaves half of the processors to everything else. */
+    @Bean(destroyMethod = "shutdown", defaultCandidate = false)
+    ExecutorService keyScanExecutor() {
+        int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        return new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING_SCANS),
+                Thread.ofPlatform().daemon().name("key-scan-", 0).factory());
+    }
+
+    @Bean
+    Scans keyScans(@Qualifier("keyScanExecutor") Executor executor) {
+        return new Scans(executor);
+    }
+
+    @Bean
+    KeyQuota keyQuota(Store store, AtomixReplicator replicator, MeterRegistry meters) {
+        KeyQuota quota = new KeyQuota(store, replicator.stateMachine()::bytes, replicator.stateLimit());
+        Gauge.builder("roster.keys.full", () -> quota.isFull() ? 1 : 0)
+                .description("1 while the store has no more room for keys").register(meters);
+        return quota;
+    }
+
+    @Bean
+    KeyLeases keyLeases(Store store, KeyQuota quota, Scans scans, SecureRandom random) {
+        return new KeyLeases(store, quota, scans, random::nextLong);
+    }
+
+    @Bean
+    Keys keys(Store store, KeyLeases leases, KeyQuota quota, Scans scans) {
+        return new Keys(store, leases, quota, scans);
+    }
+
+    @Bean
+    KeyWatches keyWatches(Store store, Reauthorization reauthorization, InstantSource clock, MeterRegistry meters) {
+        return new KeyWatches(store, reauthorization, clock, KeyLimits.MAX_WATCHES, meters);
+    }
+
+    @Bean
+    KeyElections keyElections(Store store, Keys keys, KeyLeases leases, KeyWatches watches,
+            @Qualifier("watchExecutor") Executor executor) {
+        return new KeyElections(store, keys, leases, watches, executor);
+    }
+
+    @Bean
+    KeyEdits keyEdits(Store store, Keys keys, KeyLeases leases) {
+        return new KeyEdits(store, keys, leases);
+    }
+
+    @Bean
+    KeyBrowser keyBrowser(Store store, KeyQuota quota, Scans scans) {
+        return new KeyBrowser(store, quota, scans);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.roster.server.kv;
+
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionAheadException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The revision before which a client has had the history of a tree cut. The history itself is shared by all features, and stays until
+ * the store's own limits drop it.
+ *
+ * @param revision the oldest that may be read; -1 if the tree was never compacted
+ * @param unchanged holds for as long as this is the mark
+ */
+record CompactionMark(long revision, Compare unchanged) {
+
+    private static final String NAME = "compacted";
+    private static final int VERSION = 1;
+
+    static CompactionMark of(ReadView view, Tree tree) {
+        Key key = tree.own(NAME);
+        return view.find(key).map(CompactionMark::read).orElseGet(() -> new CompactionMark(-1, Compare.absent(key)));
+    }
+
+    private static CompactionMark read(KeyValue stored) {
+        ValueReader reader = new ValueReader(stored.value(), VERSION);
+        long revision = reader.number("revision");
+        reader.end();
+        return new CompactionMark(revision, Compare.modifiedAt(stored.key(), stored.modified()));
+    }
+
+    /**
+     * Returns the view in which a tree is read.
+     *
+     * @param at null for the present
+     * @throws RevisionAheadException if it is after the present
+     * @throws RevisionCompactedException if it is before the mark, or no longer kept
+     */
+    static ReadView viewAt(Store store, ReadView present, Tree tree, @Nullable Revision at) {
+        if (at == null) {
+            return present;
+        }
+        if (at.isAfter(present.revision())) {
+            throw new RevisionAheadException(present.revision());
+        }
+        of(present, tree).check(at.value());
+        return store.viewAt(at);
+    }
+
+    /** Refuses a revision before the mark. */
+    void check(long wanted) {
+        if (wanted < revision) {
+            throw new RevisionCompactedException(new Revision(revision));
+        }
+    }
+
+    /** Returns what moves the mark on, unless somebody else has moved it by then. */
+    Txn moveTo(Revision later) {
+        check(later.value() - 1);
+        return Txn.when(List.of(unchanged),
+                new PutKey(unchanged.range().from(), new ValueWriter(VERSION).number(later.value()).toValue())
+                        .withoutPrevious());
+    }
+}

@@ -1,0 +1,221 @@
+package dev.roster.server.kv;
+
+import dev.roster.server.kv.KeyException.NotLeaderException;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyQuery;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.ReadKeys;
+import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Elections and locks as clients of etcd make them of keys, so that those who run the recipe themselves stand in the same line. A candidate
+ * puts the key {@code <prefix><lease in hex>} with its lease. The oldest key below the prefix leads, or holds the lock.
+ */
+public final class KeyElections {
+
+    /** Of the lease of a candidate that names none, as in etcd. Nobody keeps it alive. */
+    private static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
+
+    private final Store store;
+    private final Keys keys;
+    private final KeyLeases leases;
+    private final KeyWatches watches;
+    private final Executor executor;
+
+    /** The key of a candidate, and a revision at which it was the oldest. */
+    public record Won(KeyValue key, Revision revision) {}
+
+    /** @param executor has candidates look whether it is their turn */
+    public KeyElections(Store store, Keys keys, KeyLeases leases, KeyWatches watches, Executor executor) {
+        this.store = store;
+        this.keys = keys;
+        this.leases = leases;
+        this.watches = watches;
+        this.executor = executor;
+    }
+
+    /**
+     * Stands in line. A lease that stands there already keeps its place.
+     *
+     * @param lease {@link LeaseId#NONE} for a new one of a minute
+     * @param value what to proclaim; null for a lock
+     * @return completed when it is the candidate's turn; fails with {@link LeaseNotFoundException} if its key goes first. Cancelling it
+     *     takes the candidate out of the line
+     */
+    public CompletableFuture<Won> campaign(Caller caller, Tree tree, Key prefix, LeaseId lease, @Nullable Value value) {
+        tree.require(caller, Tree.WRITE, KeyRange.prefix(KeyLimits.checked(prefix)));
+        CompletableFuture<LeaseId> leased = lease.isNone()
+                ? AuditContext.outside(() -> leases.grant(caller, tree, lease, DEFAULT_TTL))
+                        .thenApply(KeyLeases.Granted::id)
+                : CompletableFuture.completedFuture(lease);
+        CompletableFuture<Won> won = new CompletableFuture<>();
+        var _ = leased.thenCompose(Steps.carried(id -> enter(caller, tree, prefix, id, value)))
+                .thenAccept(entered -> new Candidate(caller, tree, prefix, entered, won).begin())
+                .exceptionally(failure -> {
+                    won.completeExceptionally(Steps.causeOf(failure));
+                    return null;
+                });
+        return won;
+    }
+
+    private CompletableFuture<TxnResult> enter(Caller caller, Tree tree, Key prefix, LeaseId lease,
+            @Nullable Value value) {
+        // With a sign, as Go prints it.
+        Key key = prefix.concat(Key.of(Long.toString(lease.value(), 16)));
+        Operation read = new ReadKeys(KeyRange.of(key), 1);
+        Compare entered = value == null ? Compare.exists(key) : Compare.valueIs(key, value);
+        return keys.commit(caller, tree, new Txn(List.of(entered), List.of(read),
+                List.of(new PutKey(key, value == null ? Value.EMPTY : value, lease, false), read)));
+    }
+
+    /**
+     * Gives a leader's key another value. Fails with {@link NotLeaderException} unless the key exists and was created at that revision.
+     *
+     * @return the revision of the change
+     */
+    public CompletableFuture<Revision> proclaim(Caller caller, Tree tree, Key key, long created, LeaseId lease,
+            Value value) {
+        return keys.commit(caller, tree, Txn.when(createdAt(key, created), new PutKey(key, value, lease, false)))
+                .thenApply(result -> {
+                    if (!result.succeeded()) {
+                        throw new NotLeaderException(key);
+                    }
+                    return result.revision();
+                });
+    }
+
+    /** Deletes a candidate's key if it was created at that revision, and returns the revision of the store afterwards. */
+    public CompletableFuture<Revision> resign(Caller caller, Tree tree, Key key, long created) {
+        return keys.commit(caller, tree, Txn.when(createdAt(key, created), new DeleteKeys(key).withoutPrevious()))
+                .thenApply(TxnResult::revision);
+    }
+
+    private static List<Compare> createdAt(Key key, long created) {
+        return List.of(Compare.exists(key),
+                new Compare(KeyRange.of(key), Compare.Field.CREATED, Compare.Relation.EQUAL, created, null));
+    }
+
+    /** Finds the key of the leader, or none. */
+    public CompletableFuture<Keys.Found> leader(Caller caller, Tree tree, Key prefix) {
+        return keys.range(caller, tree, oldest(KeyRange.prefix(prefix)), null, true);
+    }
+
+    private static KeyQuery oldest(KeyRange line) {
+        return KeyQuery.of(line).ascending(KeyQuery.Field.CREATED).limit(1);
+    }
+
+    /** Follows who leads and what it proclaims; {@code ready} is as in {@link KeyWatches#open}. */
+    public LeaderWatch observe(Caller caller, Tree tree, Key prefix, Runnable ready) {
+        KeyRange line = KeyRange.prefix(prefix);
+        tree.require(caller, Tree.READ, line);
+        KeyQuery query = oldest(tree.stored(line));
+        return new LeaderWatch(watches.open(caller, tree, line, 0, ready),
+                revision -> store.viewAt(revision).query(query).keys().stream().findFirst().map(tree::relative));
+    }
+
+    /** One who waits. It watches its own key and the one before it, so that a key that goes wakes one candidate, not all. */
+    private final class Candidate {
+
+        private final Caller caller;
+        private final Tree tree;
+        private final KeyValue own;
+        private final boolean isNew;
+        private final KeyQuery before;
+        private final CompletableFuture<Won> won;
+        private volatile @Nullable KeyWatch watch;
+
+        Candidate(Caller caller, Tree tree, Key prefix, TxnResult entered, CompletableFuture<Won> won) {
+            this.caller = caller;
+            this.tree = tree;
+            this.own = ((KeysRead) entered.results().getLast()).keys().getFirst();
+            this.isNew = !entered.succeeded() && own.version() == 1;
+            this.before = KeyQuery.of(tree.stored(KeyRange.prefix(prefix))).created(0, own.created().value() - 1)
+                    .descending(KeyQuery.Field.CREATED).limit(1);
+            this.won = won;
+        }
+
+        void begin() {
+            var _ = won.whenComplete((_, failure) -> {
+                stopWatching();
+                // A call that is repeated and then given up must not take away what the first one has won.
+                if (failure != null && (isNew || !store.view().query(before).keys().isEmpty())) {
+                    var _ = AuditContext.outside(() -> resign(caller, tree, own.key(), own.created().value()));
+                }
+            });
+            wake();
+        }
+
+        private void wake() {
+            executor.execute(this::look);
+        }
+
+        private synchronized void look() {
+            try {
+                while (!won.isDone() && mayHaveMoved()) {
+                    findPlace(store.view());
+                }
+            } catch (RuntimeException e) {
+                // The edge of a task: whatever went wrong, the candidate must not wait for ever.
+                won.completeExceptionally(e);
+            }
+            if (won.isDone()) {
+                stopWatching();
+            }
+        }
+
+        private boolean mayHaveMoved() {
+            KeyWatch open = watch;
+            if (open == null) {
+                return true;
+            }
+            try {
+                KeyWatch.Batch batch = open.poll(1);
+                return batch.more() || !batch.changes().isEmpty();
+            } catch (RevisionCompactedException e) {
+                return true;
+            }
+        }
+
+        private void findPlace(ReadView view) {
+            stopWatching();
+            KeyValue present = view.find(tree.stored(own.key())).filter(key -> key.created().equals(own.created()))
+                    .orElseThrow(() -> new LeaseNotFoundException(own.lease()));
+            List<KeyValue> ahead = view.query(before).keys();
+            if (ahead.isEmpty()) {
+                won.complete(new Won(tree.relative(present), view.revision()));
+            } else {
+                watch = watches.open(caller, tree,
+                        List.of(KeyRange.of(own.key()), KeyRange.of(tree.relative(ahead.getFirst().key()))), view, 0,
+                        this::wake);
+            }
+        }
+
+        private void stopWatching() {
+            KeyWatch open = watch;
+            if (open != null) {
+                open.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.roster.server.kv;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.kv.KeyException.QuotaExceededException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.QueryKeys;
+import dev.roster.server.store.Operation.ReadKeys;
+import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts what trees hold, and refuses writes beyond the quota of their namespace. A tree is counted once; from then on its count follows
+ * the history whenever somebody asks. Writes that are under way are not counted yet, so together they may exceed a quota.
+ *
+ * <p>Whatever the quotas are, keys do not get the last quarter of the store: instances, configuration and signing in need it.
+ */
+public final class KeyQuota {
+
+    /** Most counts that are kept, since callers can name any namespace. Beyond it, all begin anew. */
+    private static final int MAX_TALLIES = 10_000;
+
+    /** Somebody has to make room first. */
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+    private final Store store;
+    private final LongSupplier stateBytes;
+    private final long ceiling;
+    private final ConcurrentMap<Tree, Tally> tallies = new ConcurrentHashMap<>();
+
+    /**
+     * What counts towards a quota.
+     *
+     * @param keys how many keys there are; a lease counts as one too
+     * @param bytes of keys and values, without history
+     */
+    public record Usage(long keys, long bytes) {}
+
+    /**
+     * Makes it.
+     *
+     * @param stateBytes what the whole store takes now
+     * @param stateLimit what it may take
+     */
+    public KeyQuota(Store store, LongSupplier stateBytes, long stateLimit) {
+        this.store = store;
+        this.stateBytes = stateBytes;
+        this.ceiling = stateLimit - stateLimit / 4;
+    }
+
+    /** Tells whether the store has no more room for keys. */
+    public boolean isFull() {
+        return stateBytes.getAsLong() >= ceiling;
+    }
+
+    /** Returns what all trees of a namespace hold together, to whoever may see its quota. */
+    public Usage usage(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, null);
+        return usage(namespace);
+    }
+
+    private Usage usage(NamespaceName namespace) {
+        long keys = 0;
+        long bytes = 0;
+        for (Tree tree : Tree.allOf(namespace)) {
+            Tally tally = tally(tree);
+            KeyBrowser.TreeSize size = tally.size();
+            keys += size.keys() + tally.leases();
+            bytes += size.bytes();
+        }
+        return new Usage(keys, bytes);
+    }
+
+    KeyBrowser.TreeSize sizeOf(Tree tree) {
+        return tally(tree).size();
+    }
+
+    private Tally tally(Tree tree) {
+        if (tallies.size() > MAX_TALLIES) {
+            tallies.clear();
+        }
+        Tally tally = tallies.computeIfAbsent(tree, Tally::new);
+        tally.catchUp(store);
+        return tally;
+    }
+
+    /**
+     * Refuses a write that adds more than a namespace has room for. One that adds nothing is always taken.
+     *
+     * @throws QuotaExceededException if the quota has no room
+     * @throws StateFullException if the store has none for keys
+     */
+    public void admit(NamespaceName namespace, long addedKeys, long addedBytes) {
+        if ((addedKeys > 0 || addedBytes > 0) && isFull()) {
+            throw new StateFullException(ceiling, RETRY_AFTER);
+        }
+        NamespaceQuota quota = NamespaceQuota.of(store.view(), namespace);
+        if (!quota.limitsKeys()) {
+            return;
+        }
+        Usage usage = usage(namespace);
+        if (addedKeys > 0 && usage.keys + addedKeys > quota.keys()) {
+            throw new QuotaExceededException(namespace, "keys", quota.keys());
+        }
+        if (addedBytes > 0 && usage.bytes + addedBytes > quota.keyBytes()) {
+            throw new QuotaExceededException(namespace, "keyBytes", quota.keyBytes());
+        }
+    }
+
+    /** Judges a transaction by the puts that would run at a revision. What it deletes makes room for the next one. */
+    void admit(TreeTxn txn, ReadView view) {
+        Tree tree = txn.tree();
+        if (!isFull() && !NamespaceQuota.of(view, tree.namespace()).limitsKeys()) {
+            return;
+        }
+        long keys = 0;
+        long bytes = 0;
+        for (Operation operation : txn.running(view)) {
+            Value value = switch (operation) {
+                case PutKey put -> put.value();
+                case UpdateKey update -> update.value();
+                case DeleteKeys _,ReadKeys _,QueryKeys _,Txn _ -> null;
+            };
+            if (value != null) {
+                Key key = TreeTxn.rangeOf(operation).from();
+                Optional<KeyValue> before = view.find(tree.stored(key));
+                keys += before.isEmpty() ? 1 : 0;
+                bytes += (long) key.size() + value.size() - before.map(tree::bytesOf).orElse(0L);
+            }
+        }
+        admit(tree.namespace(), keys, bytes);
+    }
+}
