@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Lists that the server gives page by page, for what it cannot be asked for by name. */
 final class AllPages {
-    private static final ListQuery FIRST = new ListQuery("", ListQuery.MAX_LIMIT, null);
+    private static final ListQuery FIRST = new ListQuery(ListQuery.MAX_LIMIT, null);
 
     private AllPages() {}
 

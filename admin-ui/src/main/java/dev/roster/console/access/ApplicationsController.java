@@ -162,7 +162,7 @@ class ApplicationsController {
     }
 
     private String page(String ns, @Nullable String cursor, Roster roster, Model model) {
-        model.addAttribute("page", roster.listApplications(ns, new ListQuery("", PAGE_SIZE, cursor)));
+        model.addAttribute("page", roster.listApplications(ns, new ListQuery(PAGE_SIZE, cursor)));
         model.addAttribute("ends", EndingTokens.byApplication(roster, ns, moments.now()));
         model.addAttribute("first", cursor == null);
         return "console/access/applications";

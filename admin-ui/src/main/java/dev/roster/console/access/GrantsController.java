@@ -139,7 +139,7 @@ class GrantsController {
     }
 
     private static String page(String ns, @Nullable String cursor, Roster roster, Model model) {
-        model.addAttribute("page", roster.listGrants(ns, new ListQuery("", PAGE_SIZE, cursor)));
+        model.addAttribute("page", roster.listGrants(ns, new ListQuery(PAGE_SIZE, cursor)));
         model.addAttribute("first", cursor == null);
         model.addAttribute("question", GrantForm.EMPTY);
         return "console/access/grants";

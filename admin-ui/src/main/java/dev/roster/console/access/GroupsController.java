@@ -108,7 +108,7 @@ class GroupsController {
     }
 
     private static String page(Roster roster, @Nullable String cursor, Model model) {
-        model.addAttribute("page", roster.listGroups(new ListQuery("", PAGE_SIZE, cursor)));
+        model.addAttribute("page", roster.listGroups(new ListQuery(PAGE_SIZE, cursor)));
         model.addAttribute("first", cursor == null);
         return "console/access/groups";
     }
@@ -121,7 +121,7 @@ class GroupsController {
             return "console/access/group-gone";
         }
         model.addAttribute("group", found.get());
-        model.addAttribute("granted", roster.listGrantsOf("group:" + name, new ListQuery("", PAGE_SIZE, null)));
+        model.addAttribute("granted", roster.listGrantsOf("group:" + name, new ListQuery(PAGE_SIZE, null)));
         return view;
     }
 

@@ -129,7 +129,7 @@ class TokensController {
     }
 
     private String page(Roster roster, @Nullable String cursor, Model model) {
-        Page<Token> page = roster.listTokens(new ListQuery("", PAGE_SIZE, cursor));
+        Page<Token> page = roster.listTokens(new ListQuery(PAGE_SIZE, cursor));
         model.addAttribute("page", page);
         model.addAttribute("ending", EndingTokens.among(page.items(), moments.now()));
         model.addAttribute("first", cursor == null);

@@ -70,7 +70,7 @@ class UsersController {
         rights.requireEverywhere(Role.ADMIN);
         String view = page(USER_VIEW, name, roster, model, response);
         if (view.equals(USER_VIEW)) {
-            model.addAttribute("granted", roster.listGrantsOf("user:" + name, new ListQuery("", PAGE_SIZE, null)));
+            model.addAttribute("granted", roster.listGrantsOf("user:" + name, new ListQuery(PAGE_SIZE, null)));
             model.addAttribute("groups",
                     AllPages.of(roster::listGroups).filter(group -> group.members().contains(name)).toList());
         }
@@ -128,7 +128,7 @@ class UsersController {
     }
 
     private static String page(Roster roster, @Nullable String cursor, Model model) {
-        model.addAttribute("page", roster.listUsers(new ListQuery("", PAGE_SIZE, cursor)));
+        model.addAttribute("page", roster.listUsers(new ListQuery(PAGE_SIZE, cursor)));
         model.addAttribute("first", cursor == null);
         return "console/access/users";
     }

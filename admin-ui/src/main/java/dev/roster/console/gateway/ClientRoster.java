@@ -182,6 +182,6 @@ record ClientRoster(RosterClient client) implements Roster {
     }
 
     private static PageRequest page(ListQuery query) {
-        return new PageRequest(query.prefix().isEmpty() ? null : query.prefix(), query.limit(), query.cursor());
+        return new PageRequest(null, query.limit(), query.cursor());
     }
 }

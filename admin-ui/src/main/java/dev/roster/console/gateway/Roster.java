@@ -128,17 +128,16 @@ public interface Roster {
     /**
      * Which part of a list is wanted.
      *
-     * @param prefix what names start with, empty for all
      * @param limit most entries of the page, 1 to 1,000
      * @param cursor from the page before, null for the first page
      */
-    record ListQuery(String prefix, int limit, @Nullable String cursor) {
+    record ListQuery(int limit, @Nullable String cursor) {
         /** The largest limit. */
         public static final int MAX_LIMIT = 1_000;
 
         /** The page after {@code cursor}. */
         public ListQuery after(@Nullable String next) {
-            return new ListQuery(prefix, limit, next);
+            return new ListQuery(limit, next);
         }
     }
 }

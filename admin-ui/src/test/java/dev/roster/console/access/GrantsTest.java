@@ -88,7 +88,7 @@ class GrantsTest extends PageTest {
         browser.submit(FORM, Map.of("who", "group", "kind", "", "things", ""));
         assertThat(browser.page().select("#name-error").text()).startsWith("There is nobody of this name.");
         assertThat(browser.page().select("#who option[selected]").val()).isEqualTo("group");
-        assertThat(as("admin").listGrantsOf("user:eve", new ListQuery("", 10, null))
+        assertThat(as("admin").listGrantsOf("user:eve", new ListQuery(10, null))
                 .items()).isEmpty();
     }
 

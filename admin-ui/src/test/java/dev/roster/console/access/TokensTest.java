@@ -151,7 +151,7 @@ class TokensTest extends PageTest {
         assertThat(browser.page().select("#description-error")).isEmpty();
         browser.submit(FORM, Map.of("role", "READER", "places", "shop", "password", PASSWORD));
 
-        assertThat(as("eve").listTokens(new ListQuery("", 10, null)).items()).filteredOn(Token::description, "CI")
+        assertThat(as("eve").listTokens(new ListQuery(10, null)).items()).filteredOn(Token::description, "CI")
                 .singleElement().extracting(Token::grants).isEqualTo(List.of(new NamespaceGrants("shop",
                         List.of(new Grant(Role.READER, Grant.Kind.ITEMS, "orders-*")))));
     }

@@ -77,8 +77,8 @@ class ClientGatewayTest {
         body = "{\"revision\": 1, \"items\": []}";
 
         gateway.as(new AccessToken("rst_one")).listNamespaces();
-        gateway.as(new AccessToken("rst_two")).listApplications("ns", new ListQuery("", 10, "c/d"));
-        gateway.as(null).listApplications("ns", new ListQuery("", 10, null));
+        gateway.as(new AccessToken("rst_two")).listApplications("ns", new ListQuery(10, "c/d"));
+        gateway.as(null).listApplications("ns", new ListQuery(10, null));
 
         assertThat(requests).containsExactly("GET /api/v1/namespaces Bearer rst_one - -",
                 "GET /api/v1/namespaces/ns/applications?limit=10&cursor=c%2Fd Bearer rst_two - -",

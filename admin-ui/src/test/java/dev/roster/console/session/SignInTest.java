@@ -180,7 +180,7 @@ class SignInTest extends PageTest {
 
         assertThat(browser.status()).isEqualTo(403);
         assertThat(browser.page().select("h1").text()).isEqualTo("This form is no longer valid");
-        assertThat(as("admin").listUsers(new ListQuery("", 100, null)).items()).extracting(User::name)
+        assertThat(as("admin").listUsers(new ListQuery(100, null)).items()).extracting(User::name)
                 .doesNotContain("eve");
     }
 
