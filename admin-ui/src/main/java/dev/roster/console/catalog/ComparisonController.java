@@ -8,6 +8,7 @@ import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Shell;
+import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Optional;
@@ -89,10 +90,10 @@ class ComparisonController {
                 there.isEmpty() || there.contains(left.target()) ? List.of(left.target()) : there));
         ConfigComparison comparison = catalog.compare(left.target(), right.namespace(), right.target());
         List<ConfigDifference> selected = FACETS.select(here.value("show"), comparison.differences());
-        Paging paging = Paging.at(offset, selected.size());
+        Slice<ConfigDifference> slice = Slice.of(selected, offset, Slice.ROWS);
         model.addAttribute("comparison", comparison).addAttribute("left", left).addAttribute("right", right);
-        model.addAttribute("counts", FACETS.count(comparison.differences())).addAttribute("paging", paging);
-        model.addAttribute("rows", Difference.of(paging.of(selected), left::link, right::link));
+        model.addAttribute("counts", FACETS.count(comparison.differences())).addAttribute("slice", slice);
+        model.addAttribute("rows", Difference.of(slice.items(), left::link, right::link));
         model.addAttribute("swapped", Address.of(right.namespace(), "compare").about(right.target())
                 .with("to", left.namespace()).with("toProfiles", left.target().profilesParameter()));
     }

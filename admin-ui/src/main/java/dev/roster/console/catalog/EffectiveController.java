@@ -5,6 +5,7 @@ import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,16 +86,16 @@ class EffectiveController {
         List<Layer> layers = Layer.of(config);
         List<EffectiveProperty> found = config.properties().stream().filter(containing(here.value("q"))).toList();
         List<EffectiveProperty> selected = FACETS.select(here.value("show"), found);
-        Paging paging = Paging.at(offset, selected.size());
+        Slice<EffectiveProperty> slice = Slice.of(selected, offset, Slice.ROWS);
         Function<PropertyOrigin, Origin> link = origin -> Origin.of(catalog.namespace(), origin, target);
         model.addAttribute("grays",
                 layers.stream().flatMap(layer -> catalog.grayRelease(layer.item().name()).stream()).toList());
         model.addAttribute("config", config).addAttribute("target", target).addAttribute("targets", running);
-        model.addAttribute("layers", layers).addAttribute("paging", paging);
+        model.addAttribute("layers", layers).addAttribute("slice", slice);
         model.addAttribute("all", found.size()).addAttribute("counts", FACETS.count(found));
         model.addAttribute("overriding", FACETS.select("overriding", config.properties()).size());
         model.addAttribute("rows",
-                paging.of(selected).stream().map(property -> new Row(property.name(), link.apply(property.chosen()),
+                slice.items().stream().map(property -> new Row(property.name(), link.apply(property.chosen()),
                         property.overridden().stream().limit(MAX_OVERRIDDEN).map(link).toList(), property.open()))
                         .toList());
     }

@@ -1,6 +1,7 @@
 package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigDifference;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
@@ -8,6 +9,7 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Slice;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -93,10 +95,10 @@ class HistoryController {
         model.addAttribute("diff", DiffView.between(before.content(), after.content(), "split".equals(view)));
         if (!Listing.isLarge(before) && !Listing.isLarge(after)) {
             ConfigComparison comparison = catalog.compare(item, from, to);
-            Paging paging = Paging.at(offset, comparison.differences().size());
+            Slice<ConfigDifference> slice = Slice.of(comparison.differences(), offset, Slice.ROWS);
             Function<PropertyOrigin, Origin> link = origin -> Origin.inVersion(ns, origin);
-            model.addAttribute("comparison", comparison).addAttribute("paging", paging);
-            model.addAttribute("rows", Difference.of(paging.of(comparison.differences()), link, link));
+            model.addAttribute("comparison", comparison).addAttribute("slice", slice);
+            model.addAttribute("rows", Difference.of(slice.items(), link, link));
         }
         return "console/catalog/versions";
     }

@@ -8,6 +8,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Set;
@@ -81,13 +82,13 @@ class ItemController {
         Catalog catalog = new Catalog(api, ns);
         ItemClients all = catalog.clients(item, "", null);
         ItemClients found = q.isBlank() && version == null ? all : catalog.clients(item, q.strip(), version);
-        Paging paging = Paging.at(offset, found.named().size());
+        Slice<ItemClient> slice = Slice.of(found.named(), offset, Slice.ROWS);
         model.addAttribute("name", item).addAttribute("found", found);
         model.addAttribute("adoption", Adoption.of(api.ask(catalog.get(item, "/adoption"), ConfigAdoption.class),
                 all.named(), catalog.grayRelease(item).orElse(null)));
         model.addAttribute("here",
                 Address.of(ns, "configs", item, "clients").with("q", q.strip()).with("version", version));
-        model.addAttribute("paging", paging).addAttribute("rows", paging.of(found.named()));
+        model.addAttribute("slice", slice).addAttribute("rows", slice.items());
         return "console/catalog/clients";
     }
 

@@ -10,6 +10,7 @@ import dev.roster.api.config.EmergencyPublication;
 import dev.roster.api.config.ItemClient;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Slice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,18 +51,19 @@ class ItemsController {
         Catalog catalog = new Catalog(api, ns);
         Address here = Address.of(ns, "configs").with("q", q.strip()).with("show", show).with("label", label)
                 .with("order", order);
-        ApiCall call = catalog.get("/config-adoption").query("contains", q.strip()).query("limit", Paging.ROWS)
+        ApiCall call = catalog.get("/config-adoption").query("contains", q.strip()).query("limit", Slice.ROWS)
                 .query("status", here.query().get("show")).query("label", here.query().get("label"))
                 .query("order", here.query().get("order"));
         AdoptionOverview overview = api.ask(call.query("offset", offset), AdoptionOverview.class);
         Map<String, Integer> counts = counts(overview);
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
-        Paging paging = Paging.at(offset, counts.getOrDefault(show, all));
-        if (paging.offset() != offset) {
-            overview = api.ask(call.query("offset", paging.offset()), AdoptionOverview.class);
+        int total = counts.getOrDefault(show, all);
+        int from = Slice.start(offset, Slice.ROWS, total);
+        if (from != offset) {
+            overview = api.ask(call.query("offset", from), AdoptionOverview.class);
         }
         model.addAttribute("here", here).addAttribute("overview", overview).addAttribute("counts", counts);
-        model.addAttribute("all", all).addAttribute("paging", paging);
+        model.addAttribute("all", all).addAttribute("slice", new Slice<>(overview.items(), from, total));
         model.addAttribute("filtered", !q.isBlank() || !label.isEmpty());
         model.addAttribute("rows", rows(overview, catalog.changeSets(),
                 order.isEmpty() && show.isEmpty() && overview.failed() + overview.changing() > 0));
@@ -76,7 +78,7 @@ class ItemsController {
         ApiCall call = new Catalog(api, ns).get("/configs").query("deleted", true).query("prefix", prefix.strip());
         model.addAttribute("here", Address.of(ns, "configs").with("show", "deleted").with("prefix", prefix.strip()));
         model.addAttribute("page", CursorPage.read(cursor,
-                at -> api.list(call.query("limit", Paging.ROWS).query("cursor", at), ConfigSummary.class)));
+                at -> api.list(call.query("limit", Slice.ROWS).query("cursor", at), ConfigSummary.class)));
         return "console/catalog/deleted";
     }
 

@@ -31,7 +31,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/console/ns/{ns}/changes")
 class ChangesController {
-    private static final int ROWS = 100;
     private static final int NAMES = 3;
 
     /** The largest page of the API. A namespace keeps 1,200 change sets at most, so two pages hold all. */
@@ -79,13 +78,14 @@ class ChangesController {
                 .toList();
         List<ChangeSetSummary> finished = found.stream().filter(set -> !UNDER_WAY.contains(set.status())).toList();
         boolean past = show.equals("finished");
-        model.addAttribute("rows", Slice.of((past ? finished : underWay).stream().map(Row::new).toList(), from, ROWS));
+        model.addAttribute("rows",
+                Slice.of((past ? finished : underWay).stream().map(Row::new).toList(), from, Slice.ROWS));
         model.addAttribute("past", past).addAttribute("q", q.strip());
         model.addAttribute("underWay", underWay.size()).addAttribute("finished", finished.size());
         model.addAttribute("inReview", all.stream().filter(set -> set.status() == Status.IN_REVIEW).count());
         model.addAttribute("approved", all.stream().filter(set -> set.status() == Status.APPROVED).count());
         model.addAttribute("failed", all.stream().filter(set -> set.failure() != null).count());
-        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", ROWS),
+        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", Slice.ROWS),
                 Overview.class);
         model.addAttribute("releases", new Slice<>(overview.grayReleases().stream().map(ReleaseView::new).toList(), 0,
                 overview.counts().grayReleases()));

@@ -9,6 +9,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Moments;
+import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class CoordinationController {
         boolean all = sections.stream().noneMatch(section -> section.key().equals(show));
         List<Section> shown = sections.stream().filter(section -> all || section.key().equals(show))
                 .filter(section -> section.slice().total() > 0 || section.cut()).toList();
-        Stream<String> sessions = shown.stream().flatMap(section -> section.slice().rows().stream())
+        Stream<String> sessions = shown.stream().flatMap(section -> section.slice().items().stream())
                 .flatMap(row -> row.watchedSession().stream());
         model.addAttribute("q", q.strip()).addAttribute("show", all ? "" : show).addAttribute("sections", sections)
                 .addAttribute("shown", shown).addAttribute("may", may)
@@ -82,7 +83,7 @@ class CoordinationController {
         String wanted = q.toLowerCase(Locale.ROOT);
         rows.removeIf(row -> row.words().noneMatch(word -> word.toLowerCase(Locale.ROOT).contains(wanted)));
         rows.sort(Row.BY_NEED);
-        return new Section(topic.key(), chosen ? Slice.of(rows, page, Slice.ROWS) : Slice.of(rows, 1, FEW),
+        return new Section(topic.key(), chosen ? Slice.ofPage(rows, page) : Slice.of(rows, 0, FEW),
                 rows.isEmpty() ? null : rows.getFirst(), listing.cut());
     }
 

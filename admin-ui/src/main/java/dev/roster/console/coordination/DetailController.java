@@ -11,6 +11,7 @@ import dev.roster.api.coordination.QueueState;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -40,17 +41,17 @@ class DetailController {
             case LOCKS, ELECTIONS, SEMAPHORES -> {
                 ClaimQueue line = api.find(call, ClaimQueue.class, "semaphore-not-found")
                         .orElse(new ClaimQueue(ns, name, 0, 0, 0, List.of()));
-                Slice<Claim> slice = Slice.of(line.claims(), page, Slice.ROWS);
+                Slice<Claim> slice = Slice.ofPage(line.claims(), page);
                 model.addAttribute("line", line).addAttribute("slice", slice)
                         .addAttribute("verdict", verdict(kind, line))
-                        .addAttribute("pulses", Pulse.of(slice.rows().stream().map(Claim::session), ns, api));
+                        .addAttribute("pulses", Pulse.of(slice.items().stream().map(Claim::session), ns, api));
                 yield "console/coordination/claims";
             }
             case BARRIERS -> {
                 api.find(call, Barrier.class, "barrier-not-found").ifPresent(barrier -> {
-                    Slice<BarrierArrival> slice = Slice.of(barrier.arrivals(), page, Slice.ROWS);
+                    Slice<BarrierArrival> slice = Slice.ofPage(barrier.arrivals(), page);
                     model.addAttribute("barrier", barrier).addAttribute("slice", slice).addAttribute("pulses",
-                            Pulse.of(slice.rows().stream().map(BarrierArrival::session), ns, api));
+                            Pulse.of(slice.items().stream().map(BarrierArrival::session), ns, api));
                 });
                 yield "console/coordination/barrier";
             }

@@ -4,6 +4,7 @@ import dev.roster.api.coordination.SignOfLife;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
+import dev.roster.console.layout.Slice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What would become of each entry while nothing is decided about items that differ. */
 record Preview(ConfigImportReport report) {
-    private static final int ROWS = 100;
 
     /** What a change set holds. */
     private static final int MAX_DRAFTS = 200;
@@ -68,6 +67,6 @@ record Preview(ConfigImportReport report) {
     /** The entries with an outcome, all if it is null. */
     Slice<ConfigImportItem> rows(@Nullable Outcome outcome, int from) {
         return Slice.of(report.items().stream().filter(item -> outcome == null || item.outcome() == outcome)
-                .sorted(Comparator.comparingInt(item -> ORDER.indexOf(item.outcome()))).toList(), from, ROWS);
+                .sorted(Comparator.comparingInt(item -> ORDER.indexOf(item.outcome()))).toList(), from, Slice.ROWS);
     }
 }

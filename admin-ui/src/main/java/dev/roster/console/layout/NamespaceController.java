@@ -18,7 +18,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /** Chooses a namespace: from the list, or by name, since a namespace exists as soon as something is put into it. */
 @Controller
 class NamespaceController {
-    private static final int ROWS = 100;
 
     /** The rules of each namespace take a call, so only a list as short as this shows them. */
     private static final int MAX_WITH_RULES = 12;
@@ -39,7 +38,7 @@ class NamespaceController {
             names.addAll(roster.listNamespaces().items());
         }
         String wanted = q.strip().toLowerCase(Locale.ROOT);
-        Slice<String> found = Slice.of(names.stream().filter(name -> name.contains(wanted)).toList(), from, ROWS);
+        Slice<String> found = Slice.of(names.stream().filter(name -> name.contains(wanted)).toList(), from, Slice.ROWS);
         model.addAttribute("total", names.size()).addAttribute("found", found).addAttribute("q", wanted);
         model.addAttribute("rows", found.items().stream()
                 .map(name -> row(name, found.total() <= MAX_WITH_RULES, rights, roster)).toList());
