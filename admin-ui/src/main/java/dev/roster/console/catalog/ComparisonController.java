@@ -7,6 +7,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
@@ -94,7 +95,7 @@ class ComparisonController {
         model.addAttribute("comparison", comparison).addAttribute("left", left).addAttribute("right", right);
         model.addAttribute("counts", FACETS.count(comparison.differences())).addAttribute("slice", slice);
         model.addAttribute("rows", Difference.of(slice.items(), left::link, right::link));
-        model.addAttribute("swapped", Address.of(right.namespace(), "compare").about(right.target())
+        model.addAttribute("swapped", right.target().on(Address.of(right.namespace(), "compare"))
                 .with("to", left.namespace()).with("toProfiles", left.target().profilesParameter()));
     }
 }

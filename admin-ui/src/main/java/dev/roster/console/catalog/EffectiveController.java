@@ -5,6 +5,7 @@ import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;

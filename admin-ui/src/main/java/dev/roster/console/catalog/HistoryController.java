@@ -9,6 +9,7 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import java.util.List;
 import java.util.Locale;

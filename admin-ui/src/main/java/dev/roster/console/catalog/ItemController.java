@@ -8,6 +8,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.roster.api.config.EmergencyPublication;
 import dev.roster.api.config.ItemClient;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

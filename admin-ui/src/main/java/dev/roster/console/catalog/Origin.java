@@ -1,6 +1,7 @@
 package dev.roster.console.catalog;
 
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.console.layout.Address;
 
 /**
  * A value with a link to the line that sets it.
@@ -16,7 +17,7 @@ record Origin(String value, String place, String address, boolean gray) {
     static Origin of(String namespace, PropertyOrigin origin, Target target) {
         return origin.gray()
                 ? inVersion(namespace, origin)
-                : on(Address.of(namespace, "configs", origin.item()).about(target), origin);
+                : on(target.on(Address.of(namespace, "configs", origin.item())), origin);
     }
 
     /** Leads to the very version. */

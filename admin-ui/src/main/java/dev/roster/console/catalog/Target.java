@@ -1,5 +1,6 @@
 package dev.roster.console.catalog;
 
+import dev.roster.console.layout.Address;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,6 +26,11 @@ record Target(String application, List<String> profiles) {
     /** The profiles as addresses have them. Never empty, which would mean those of the clients. */
     public String profilesParameter() {
         return profiles.isEmpty() ? DEFAULT_PROFILE : String.join(",", profiles);
+    }
+
+    /** The address of a page for this application and these profiles. */
+    public Address on(Address page) {
+        return page.with("application", application).with("profiles", profilesParameter());
     }
 
     /** Such as {@code orders (eu, cloud)}. */

@@ -1,4 +1,4 @@
-package dev.roster.console.catalog;
+package dev.roster.console.layout;
 
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
 /** The address of a page with its filters, from which links to the same page with other filters are made. */
-record Address(String path, Map<String, String> query) {
+public record Address(String path, Map<String, String> query) {
 
     /** A page of a namespace. */
-    static Address of(String namespace, String... segments) {
+    public static Address of(String namespace, String... segments) {
         return new Address(Stream.concat(Stream.of(namespace), Stream.of(segments)).map(Address::encode)
                 .collect(Collectors.joining("/", "/console/ns/", "")), Map.of());
     }
@@ -26,11 +26,6 @@ record Address(String path, Map<String, String> query) {
             changed.put(name, value.toString());
         }
         return new Address(path, changed);
-    }
-
-    /** This address for an application with its profiles. */
-    public Address about(Target target) {
-        return with("application", target.application()).with("profiles", target.profilesParameter());
     }
 
     /** The value of a parameter, empty if it is not there. */
