@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Draws ports on loopback that nobody listens on. They are taken from below the range that operating systems use for outgoing
  * connections, so that they are still free when a server is started again on the same port; none is given twice by one JVM.
  */
-final class FreePorts {
+public final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
     private static final int ATTEMPTS = 1000;
@@ -22,7 +22,8 @@ final class FreePorts {
 
     private FreePorts() {}
 
-    static int next() {
+    /** Returns a port, such as for {@code roster.protocol.etcd.port}. */
+    public static int next() {
         for (int i = 0; i < ATTEMPTS; i++) {
             int port = FIRST + RANDOM.nextInt(LAST - FIRST);
             if (isFree(port) && GIVEN.add(port)) {

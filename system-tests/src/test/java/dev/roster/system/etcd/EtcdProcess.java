@@ -3,6 +3,7 @@ package dev.roster.system.etcd;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.system.Tools;
+import dev.roster.test.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,14 +15,14 @@ import java.util.stream.Stream;
 /** A real etcd of one member on loopback, with both versions of its API, fresh data, and authentication off. */
 final class EtcdProcess implements AutoCloseable {
 
-    private final Side side = Side.at("etcd", Side.freePort());
+    private final Side side = Side.at("etcd", FreePorts.next());
     private final Path directory;
     private final Process process;
 
     private EtcdProcess(Path program) throws IOException {
         directory = Files.createTempDirectory("roster-test-etcd-");
         String clients = side.endpoint().toString();
-        String peers = "http://127.0.0.1:" + Side.freePort();
+        String peers = "http://127.0.0.1:" + FreePorts.next();
         ProcessBuilder command = new ProcessBuilder(program.toString(), "--data-dir=" + directory.resolve("data"),
                 "--enable-v2=true", "--bcrypt-cost=4", "--listen-client-urls=" + clients,
                 "--advertise-client-urls=" + clients, "--listen-peer-urls=" + peers,

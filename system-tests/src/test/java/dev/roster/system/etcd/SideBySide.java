@@ -3,6 +3,7 @@ package dev.roster.system.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.system.Tools;
+import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ final class SideBySide implements AutoCloseable {
     static SideBySide start() {
         Tools.require("etcd");
         Tools.require("etcdctl");
-        int port = Side.freePort();
+        int port = FreePorts.next();
         RosterProcess process = RosterProcess.builder().property("roster.protocol.enabled", "etcd")
                 .property("roster.protocol.etcd.port", Integer.toString(port))
                 .property("roster.protocol.anonymous-role", "editor").build().start();
