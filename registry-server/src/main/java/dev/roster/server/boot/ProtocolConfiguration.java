@@ -1,27 +1,34 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
 import dev.roster.server.protocol.Gates;
 import dev.roster.server.protocol.KnownCallers;
 import dev.roster.server.protocol.LastingCalls;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.ProtocolAudit;
+import dev.roster.server.protocol.TicketKeys;
 import dev.roster.server.protocol.port.Connections;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
+import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.security.Tickets;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.store.Store;
 import dev.roster.server.trust.ServerCertificate;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.RevisionSource;
 import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +43,20 @@ import org.springframework.core.env.Environment;
 @ConditionalOnProtocol
 class ProtocolConfiguration {
 
+    @Bean(initMethod = "open")
+    TicketKeys ticketKeys(Peers peers, SecureRandom random, InstantSource clock) {
+        return new TicketKeys(peers, random, clock);
+    }
+
     @Bean
-    KnownCallers knownCallers(Authenticator authenticator, ProtocolProperties properties, RevisionSource revisions) {
-        return new KnownCallers(authenticator, properties.anonymous(), revisions);
+    Tickets tickets(Store store, CallerResolver callers, TicketKeys keys, InstantSource clock) {
+        return new Tickets(store, callers, keys, clock);
+    }
+
+    @Bean
+    KnownCallers knownCallers(Tickets tickets, Authenticator authenticator, ProtocolProperties properties,
+            RevisionSource revisions) {
+        return new KnownCallers(tickets.over(authenticator), properties.anonymous(), revisions);
     }
 
     @Bean

@@ -13,6 +13,7 @@ import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -115,6 +116,19 @@ class KeyGrantsTest {
 
         assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.KEYS);
         assertThat(token.allowedKeys(Role.READER, SHOP, KeyRange.ALL)).containsExactly(KeyRange.prefix("/app/"));
+    }
+
+    /** These bytes stay as they are: version, one grant, who gave it, and when. */
+    @Test
+    void readsAGrantAsDataVersionThreeStoresIt() {
+        Holder eve = Holder.of(fixture.user("eve", Role.NONE).name());
+        Key key = StoredGrants.key(eve, SHOP);
+        grants.put(ADMIN, SHOP, eve, List.of(Grant.parse("reader kv//a%FF/*")), null);
+
+        assertThat(HexFormat.of().formatHex(fixture.store.view().find(key).orElseThrow().value().toBytes()))
+                .isEqualTo("010111726561646572206b762f2f612546462f2a04726f6f74c0ae8bb00d00");
+        assertThat(fixture.logIn("eve", PASSWORD).allowedKeys(Role.READER, SHOP, KeyRange.ALL))
+                .containsExactly(KeyRange.prefix(Key.of(new byte[]{'/', 'a', -1, '/'})));
     }
 
     /** What is allowed changes only where a grant begins or ends, so these keys stand for all. */

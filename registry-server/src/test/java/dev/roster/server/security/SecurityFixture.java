@@ -12,16 +12,16 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /** A store of one member on the test's own thread, a clock that the test sets, and hashes that are quick. */
-final class SecurityFixture implements InstantSource {
-    static final String PASSWORD = "correct horse battery";
-    static final Caller ADMIN = new Caller("root", Role.ADMIN, Caller.Means.PASSWORD, "192.0.2.1", null);
+public final class SecurityFixture implements InstantSource {
+    public static final String PASSWORD = "correct horse battery";
+    public static final Caller ADMIN = new Caller("root", Role.ADMIN, Caller.Means.PASSWORD, "192.0.2.1", null);
 
     private Instant now = Instant.parse("2026-11-21T10:00:00Z");
 
     final SecureRandom random = new SecureRandom();
-    final Store store = new ReplicatedStore(new LocalReplicator(Runnable::run, this), Runnable::run);
+    public final Store store = new ReplicatedStore(new LocalReplicator(Runnable::run, this), Runnable::run);
     final PasswordHasher hasher = new PasswordHasher(random, 1000);
-    final Users users = new Users(store, hasher, this);
+    public final Users users = new Users(store, hasher, this);
     final MeterRegistry meters = new SimpleMeterRegistry();
     final UsedTokens used = new UsedTokens(store, this, meters);
     final Tokens tokens = new Tokens(store, random, this);
@@ -39,11 +39,11 @@ final class SecurityFixture implements InstantSource {
         now = now.plus(time);
     }
 
-    User user(String name, Role role) {
+    public User user(String name, Role role) {
         return users.put(ADMIN, new UserName(name), role, PASSWORD).user();
     }
 
-    Caller logIn(String name, String password) {
+    public Caller logIn(String name, String password) {
         return logIn(name, password, "192.0.2.7");
     }
 

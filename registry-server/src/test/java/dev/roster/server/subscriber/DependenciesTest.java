@@ -1,6 +1,10 @@
 package dev.roster.server.subscriber;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.FakePeers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.Endpoint;
@@ -29,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class DependenciesTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
     private static final NamespaceName SPACE = NamespaceName.DEFAULT;

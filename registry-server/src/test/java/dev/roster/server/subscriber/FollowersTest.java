@@ -3,6 +3,7 @@ package dev.roster.server.subscriber;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.FakePeers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.registry.ServiceKey;

@@ -1,6 +1,5 @@
-package dev.roster.server.subscriber;
+package dev.roster.server.cluster;
 
-import dev.roster.server.cluster.Peers;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,12 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** Members that reach one another at once, unless a test has one not answer. */
-final class FakePeers {
-    final Set<String> silent = new HashSet<>();
+public final class FakePeers {
+    public final Set<String> silent = new HashSet<>();
     private final Map<String, Map<String, UnaryOperator<byte[]>>> members = new HashMap<>();
 
     /** Adds a member, and returns how it sees the others. */
-    Peers join(String self) {
+    public Peers join(String self) {
         members.put(self, new HashMap<>());
         return new Peers() {
             @Override

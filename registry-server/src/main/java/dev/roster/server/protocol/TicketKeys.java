@@ -1,0 +1,117 @@
+package dev.roster.server.protocol;
+
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.security.Tickets;
+import dev.roster.server.security.Tickets.SigningKey;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The keys of {@link Tickets}, in the memory of members alone. Each makes its own every day and tells the others, so that its tickets outlive
+ * it; whoever has missed a key asks for it. When all members have stopped at once, clients sign in again. Thread-safe.
+ */
+public final class TicketKeys implements Tickets.Keyring {
+
+    /** Most keys: two of each member, and one more for each start. Beyond it the oldest go. */
+    private static final int MAX_KEYS = 256;
+
+    private static final String TELL = "ticket-key/tell";
+    private static final String ASK = "ticket-key/ask";
+    private static final int SECRET_BYTES = 32;
+    private static final byte[] NOTHING = {};
+
+    private final Peers peers;
+    private final SecureRandom random;
+    private final InstantSource clock;
+    private final Map<Long, SigningKey> keys = new ConcurrentHashMap<>();
+    private long ownId;
+
+    /** Makes it. */
+    public TicketKeys(Peers peers, SecureRandom random, InstantSource clock) {
+        this.peers = peers;
+        this.random = random;
+        this.clock = clock;
+    }
+
+    /** Begins to answer the others. */
+    public void open() {
+        peers.answer(ASK, id -> known(ByteBuffer.wrap(id).getLong()).map(TicketKeys::encode).orElse(NOTHING));
+        peers.answer(TELL, key -> {
+            keep(decode(key));
+            return NOTHING;
+        });
+    }
+
+    @Override
+    public synchronized SigningKey own() {
+        Instant needed = clock.instant().plus(Tickets.LIFETIME);
+        return known(ownId).filter(key -> key.end().isAfter(needed))
+                .orElseGet(() -> make(needed.plus(Tickets.LIFETIME)));
+    }
+
+    @Override
+    public Optional<SigningKey> known(long id) {
+        return Optional.ofNullable(keys.get(id)).filter(key -> clock.instant().isBefore(key.end()));
+    }
+
+    @Override
+    public Optional<SigningKey> fetch(long id) {
+        if (!keys.containsKey(id)) {
+            askOthers(id);
+        }
+        return known(id);
+    }
+
+    /** Waits until one has the key, or all have answered or failed to. */
+    private void askOthers(long id) {
+        byte[] question = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
+        CompletableFuture<Boolean> found = new CompletableFuture<>();
+        CompletableFuture<?>[] answers = peers.others().stream()
+                .map(member -> peers.ask(member, ASK, question).thenAccept(key -> {
+                    if (key.length > 0) {
+                        keep(decode(key));
+                        found.complete(true);
+                    }
+                })).toArray(CompletableFuture<?>[]::new);
+        var _ = CompletableFuture.allOf(answers).whenComplete((_, _) -> found.complete(false));
+        found.join();
+    }
+
+    private SigningKey make(Instant end) {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        ownId = random.nextLong();
+        SigningKey key = new SigningKey(ownId, secret, end);
+        keep(key);
+        for (String member : peers.others()) {
+            var _ = peers.ask(member, TELL, encode(key));
+        }
+        return key;
+    }
+
+    private synchronized void keep(SigningKey key) {
+        if (keys.size() >= MAX_KEYS) {
+            keys.remove(Collections.min(keys.values(), Comparator.comparing(SigningKey::end)).id());
+        }
+        keys.put(key.id(), key);
+    }
+
+    private static byte[] encode(SigningKey key) {
+        return ByteBuffer.allocate(SECRET_BYTES + 2 * Long.BYTES).put(key.secret().getEncoded()).putLong(key.id())
+                .putLong(key.end().toEpochMilli()).array();
+    }
+
+    private static SigningKey decode(byte[] encoded) {
+        byte[] secret = new byte[SECRET_BYTES];
+        ByteBuffer rest = ByteBuffer.wrap(encoded).get(secret);
+        return new SigningKey(rest.getLong(), secret, Instant.ofEpochMilli(rest.getLong()));
+    }
+}

@@ -1,0 +1,223 @@
+package dev.roster.server.security;
+
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.AccessException.UndecidedException;
+import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Tickets, for protocols whose clients show a password once and something else from then on. A ticket stands for the password, for a day or
+ * until that is changed. It is signed and not stored, so signing in needs neither room nor a leader, however often a script does it. The
+ * keys are not in the store, so a backup forges none. Only {@link #over} accepts tickets, which the API does not use.
+ *
+ * <p>Its form is {@code rsk_} and in base64url: the id of the key, the claims, and the HMAC-SHA-256 of both. May be used by any thread.
+ */
+public final class Tickets {
+
+    /** How long a ticket opens new calls. Streams go on beyond it, as those do that a password has opened. */
+    public static final Duration LIFETIME = Duration.ofDays(1);
+
+    private static final String PREFIX = "rsk_";
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int SIGNATURE_BYTES = 32;
+    private static final int VERSION = 1;
+
+    private final Store store;
+    private final CallerResolver callers;
+    private final Keyring keys;
+    private final InstantSource clock;
+
+    /** The keys with which members sign. */
+    public interface Keyring {
+
+        /** Returns that of this member, which is known for {@link #LIFETIME} at least. */
+        SigningKey own();
+
+        /** Returns a key if this member has it at hand. */
+        Optional<SigningKey> known(long id);
+
+        /** Returns a key if any member has it; may take seconds. */
+        Optional<SigningKey> fetch(long id);
+    }
+
+    /**
+     * A key that signs tickets.
+     *
+     * @param id random, and no secret
+     * @param end when all members forget it
+     */
+    public record SigningKey(long id, SecretKey secret, Instant end) {
+
+        /** Makes one of random bytes. */
+        public SigningKey(long id, byte[] secret, Instant end) {
+            this(id, new SecretKeySpec(secret, ALGORITHM), end);
+        }
+
+        private byte[] sign(byte[] ticket) {
+            try {
+                Mac mac = Mac.getInstance(ALGORITHM);
+                mac.init(secret);
+                mac.update(ticket, 0, ticket.length - SIGNATURE_BYTES);
+                return mac.doFinal();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "SigningKey[" + id + "]";
+        }
+    }
+
+    /** Makes it. */
+    public Tickets(Store store, CallerResolver callers, Keyring keys, InstantSource clock) {
+        this.store = store;
+        this.callers = callers;
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    /**
+     * Makes a ticket for somebody who has just shown a password. Never waits.
+     *
+     * @throws ForbiddenException if they have shown anything else, whose limits a ticket would not have
+     * @throws UnauthenticatedException if the user was changed since
+     */
+    public String issue(Caller caller) {
+        if (caller.means() != Caller.Means.PASSWORD) {
+            throw ForbiddenException.ofGiving("a ticket stands for name and password");
+        }
+        byte[] claims = claims(caller);
+        SigningKey key = keys.own();
+        ByteBuffer ticket = ByteBuffer.allocate(Long.BYTES + claims.length + SIGNATURE_BYTES).putLong(key.id())
+                .put(claims);
+        ticket.put(key.sign(ticket.array()));
+        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(ticket.array());
+    }
+
+    /** Returns an authenticator that accepts tickets, and leaves all else to another. Without security that is the other itself. */
+    public Authenticator over(Authenticator others) {
+        return others instanceof Authenticator.OpenAuthenticator ? others : new TicketAuthenticator(others);
+    }
+
+    private byte[] claims(Caller caller) {
+        ReadView view = store.view();
+        Instant end = clock.instant().plus(LIFETIME);
+        if (caller.voucher() instanceof Person person) {
+            // A directory may know a thousand groups of somebody, and a header has room for few.
+            List<String> groups = person.groups().stream().filter(group -> StoredGroup.find(view, group).isPresent())
+                    .map(UserName::value).toList();
+            return new ValueWriter(VERSION).instant(person.end().isBefore(end) ? person.end() : end).text(person.name())
+                    .optionalText(person.provider()).texts(groups).toBytes();
+        }
+        StoredUser user = StoredUser.find(view, new UserName(caller.name()))
+                .filter(found -> found.modified().value() == caller.userRevision())
+                .orElseThrow(() -> new UnauthenticatedException("The user has just been changed: sign in again"));
+        return new ValueWriter(VERSION).instant(end).text(caller.name()).optionalText(null).fixed(stamp(user))
+                .toBytes();
+    }
+
+    private Optional<Caller> findCaller(ReadView view, byte[] claims, String address) {
+        ValueReader reader = new ValueReader(claims, VERSION);
+        Instant end = reader.instant("end");
+        String name = reader.text("name");
+        String provider = reader.optionalText("provider");
+        if (!clock.instant().isBefore(end)) {
+            return Optional.empty();
+        }
+        if (provider != null) {
+            SortedSet<UserName> groups = new TreeSet<>(reader.texts("groups").stream().map(UserName::new).toList());
+            return callers.findCaller(view, new Person(provider, name, groups, end), Caller.Means.PASSWORD, address);
+        }
+        long stamp = reader.fixed("stamp");
+        return StoredUser.find(view, new UserName(name)).filter(user -> stamp(user) == stamp)
+                .map(user -> callers.callerOf(view, user, address));
+    }
+
+    /** Half of the salt: it changes with the password, also by a restored backup, and tells nothing of it. */
+    private static long stamp(StoredUser user) {
+        return ByteBuffer.wrap(user.password().salt().toBytes()).getLong();
+    }
+
+    /** Returns the claims of a ticket, if a member has signed them. */
+    private static Optional<byte[]> verify(String text, LongFunction<Optional<SigningKey>> keys) {
+        byte[] ticket;
+        try {
+            ticket = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+        int signed = ticket.length - SIGNATURE_BYTES;
+        if (signed <= Long.BYTES) {
+            return Optional.empty();
+        }
+        return keys.apply(ByteBuffer.wrap(ticket).getLong())
+                .filter(key -> MessageDigest.isEqual(key.sign(ticket),
+                        Arrays.copyOfRange(ticket, signed, ticket.length)))
+                .map(_ -> Arrays.copyOfRange(ticket, Long.BYTES, signed));
+    }
+
+    private final class TicketAuthenticator implements Authenticator {
+        private final Authenticator others;
+
+        TicketAuthenticator(Authenticator others) {
+            this.others = others;
+        }
+
+        @Override
+        public Optional<Caller> known(Credentials credentials, String address) {
+            return credentials instanceof Credentials.Bearer(String text) && text.startsWith(PREFIX)
+                    ? verify(text, keys::known).flatMap(claims -> findCaller(store.view(), claims, address))
+                    : others.known(credentials, address);
+        }
+
+        @Override
+        public Caller authenticate(Credentials credentials, String address) {
+            if (!(credentials instanceof Credentials.Bearer(String text) && text.startsWith(PREFIX))) {
+                return others.authenticate(credentials, address);
+            }
+            return verify(text, keys::fetch)
+                    .flatMap(claims -> findCaller(store.view(), claims, address)
+                            .or(() -> findCaller(present(), claims, address)))
+                    .orElseThrow(
+                            () -> new UnauthenticatedException("The ticket is unknown or has ended: sign in again"));
+        }
+
+        @Override
+        public Optional<Caller> withoutCredentials(String address) {
+            return others.withoutCredentials(address);
+        }
+
+        /** The password may have been set on another member a moment ago. */
+        private ReadView present() {
+            try {
+                return Outcome.await(store.linearizableView());
+            } catch (StoreException e) {
+                throw UndecidedException.withoutLeader();
+            }
+        }
+    }
+}
