@@ -56,7 +56,7 @@ public final class BackupFile {
         }
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path), 1 << 16)) {
             BackupReader.Contents contents = BackupReader.read(new DataInputStream(file), keys);
-            if (file.read() >= 0) {
+            if (!BackupTrailer.isRightOrAbsent(path, file)) {
                 throw new CorruptStateException("there are bytes behind the seal");
             }
             if (contents.dataVersion().isAfter(known)) {

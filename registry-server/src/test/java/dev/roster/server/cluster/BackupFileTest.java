@@ -140,6 +140,21 @@ class BackupFileTest {
         refuses(newer, "written by a newer version", "Restore it with the version that wrote it");
     }
 
+    @Test
+    void restoresABackupWithTheTrailerThatEtcdctlAsksFor() throws IOException {
+        Path file = backup();
+        BackupTrailer.append(file);
+        byte[] whole = Files.readAllBytes(file);
+
+        assertThat(whole.length % 512).isEqualTo(32);
+        assertThat(restoration().receive(new ByteArrayInputStream(whole))).isPresent();
+        assertThat(valueOf(target, "k")).isEqualTo("1");
+
+        refuses(Arrays.copyOf(whole, whole.length + 512), "bytes behind the seal", "Take another copy");
+        whole[whole.length - 1] ^= 1;
+        refuses(whole, "bytes behind the seal", "Take another copy");
+    }
+
     private void refuses(byte[] content, String reason, String action) throws IOException {
         Path file = Files.write(folder.resolve("bad.backup"), content);
         put(target, "k", "before");
