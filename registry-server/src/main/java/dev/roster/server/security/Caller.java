@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.store.KeyRange;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +135,13 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         // Most calls on keys have no entry, and finding the reason costs more than the decision.
         if (AuditContext.current().isPresent()) {
             AuditContext.allowed(needed, () -> rights.reasonsForKeys(needed, namespace, range));
+        }
+    }
+
+    /** Refuses the caller unless it is one of some users, or an admin. */
+    void requireAdminOr(Collection<UserName> users) {
+        if (users.stream().noneMatch(user -> user.value().equals(name))) {
+            require(Role.ADMIN, Place.EVERYWHERE);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.GroupNotFoundException;
 import dev.roster.server.security.AccessException.UserNotFoundException;
+import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -62,6 +63,25 @@ public final class Groups {
         KeysRead read = view.read(range, limit);
         List<Group> groups = read.keys().stream().map(entry -> StoredGroup.of(entry).group()).toList();
         return new Slice<>(view.revision().value(), groups, read.more() ? groups.getLast().name().value() : null);
+    }
+
+    /** A group with what it was granted, in all namespaces. */
+    public record GroupRights(Group group, List<Granted> granted) {}
+
+    /** Returns a group, to an admin and to its members. Others do not learn whether it is there. */
+    public Optional<GroupRights> find(Caller caller, UserName name) {
+        ReadView view = store.view();
+        Optional<Group> found = StoredGroup.find(view, name).map(StoredGroup::group);
+        caller.requireAdminOr(found.map(Group::members).orElse(Collections.emptySortedSet()));
+        return found.map(
+                group -> new GroupRights(group, view.read(Holder.ofGroup(name).grants(), RightsResolver.MAX_NAMESPACES)
+                        .keys().stream().map(StoredGrants::of).map(Granted::of).toList()));
+    }
+
+    /** Returns the groups of a user by name, to an admin and to the user. */
+    public List<Group> of(Caller caller, UserName user) {
+        caller.requireAdminOr(List.of(user));
+        return StoredGroup.of(store.view(), user);
     }
 
     /**

@@ -69,6 +69,11 @@ public final class PasswordHasher {
         return hash(password, Math.min(iterations, RANDOM_ITERATIONS));
     }
 
+    /** Returns a hash that no password has. */
+    PasswordHash unmatchable() {
+        return nobody;
+    }
+
     private PasswordHash hash(String password, int times) {
         computations.increment();
         byte[] salt = salt();

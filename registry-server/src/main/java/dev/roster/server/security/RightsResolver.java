@@ -25,7 +25,7 @@ final class RightsResolver {
     private static final int MAX_KEPT = 10_000;
 
     /** Most namespaces in which one holder has grants. */
-    private static final int MAX_NAMESPACES = 1_000;
+    static final int MAX_NAMESPACES = 1_000;
 
     private final Map<Question, Known> known = new ConcurrentHashMap<>();
 

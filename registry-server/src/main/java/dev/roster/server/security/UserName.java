@@ -20,7 +20,7 @@ public record UserName(String value) implements Comparable<UserName> {
     }
 
     /** Tells whether a text could be the name of a user. */
-    static boolean isValid(String text) {
+    public static boolean isValid(String text) {
         return FORM.matcher(text).matches();
     }
 

@@ -73,6 +73,26 @@ public final class Users {
         return new Slice<>(view.revision().value(), users, read.more() ? users.getLast().name().value() : null);
     }
 
+    /** Returns a user, to an admin and to themselves. */
+    public Optional<User> find(Caller caller, UserName name) {
+        caller.requireAdminOr(List.of(name));
+        return StoredUser.find(store.view(), name).map(StoredUser::user);
+    }
+
+    /**
+     * Makes a user who may do nothing yet.
+     *
+     * @param password null for one who cannot sign in until they get one
+     * @return false if the name is taken, and nothing was changed
+     */
+    public boolean add(Caller caller, UserName name, @Nullable String password) {
+        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        PasswordHash hash = password == null ? hasher.unmatchable() : hasher.hash(password);
+        Outcome.await(store.agreeOn(DataVersion.GRANTS));
+        AuditContext.note("user " + name, "none", "role none" + (password == null ? "" : ", new password"));
+        return create(name, Role.NONE, hash, SecretsRight.NONE).isPresent();
+    }
+
     /**
      * Makes or changes a user. Admins may do so with any; everybody who has shown the own password may change it, and no token
      * may change that of its user. A new password ends the sessions that the user has in consoles; the tokens of programs go on.

@@ -1,0 +1,170 @@
+package dev.roster.server.protocol.etcd;
+
+import static dev.roster.server.security.SecurityFixture.ADMIN;
+import static dev.roster.server.security.SecurityFixture.PASSWORD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.ReadFence;
+import dev.roster.server.protocol.etcd.EtcdRoles.Permission;
+import dev.roster.server.protocol.etcd.EtcdUsers.SignIn;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grant;
+import dev.roster.server.security.Grants;
+import dev.roster.server.security.Groups;
+import dev.roster.server.security.Holder;
+import dev.roster.server.security.Role;
+import dev.roster.server.security.SecurityFixture;
+import dev.roster.server.security.UserName;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UsersAndRolesTest {
+    private static final NamespaceName SHOP = new NamespaceName("shop");
+    private static final Holder APP = Holder.parse("group:app");
+    private static final Permission READ_A = new Permission(KeyRange.prefix("/a/"), false);
+    private static final Permission WRITE_B = new Permission(KeyRange.of(Key.of("/b")), true);
+
+    private final SecurityFixture fixture = new SecurityFixture();
+    private final Groups groups = new Groups(fixture.store, fixture);
+    private final Grants grants = new Grants(fixture.store, fixture);
+    private final EtcdRoles roles = new EtcdRoles(SHOP, groups, grants, new ReadFence(fixture.store));
+    private final EtcdUsers users = users(SignIn.REQUIRED);
+
+    @BeforeEach
+    void giveEveARole() {
+        users.add(ADMIN, "eve", PASSWORD);
+        roles.add(ADMIN, "app");
+        users.grant(ADMIN, "eve", "app");
+    }
+
+    @Test
+    void permissionsAreGrantsOnKeysAndNothingElse() {
+        roles.grant(ADMIN, "app", WRITE_B);
+        roles.grant(ADMIN, "app", new Permission(READ_A.keys(), true));
+        roles.grant(ADMIN, "app", READ_A);
+
+        assertThat(eve().rights().everywhere()).isEqualTo(Role.NONE);
+        assertThat(eve().rights().granted()).hasToString("{shop=[application kv//b, reader kv//a/*]}");
+        assertThat(roles.permissions(eve(), "app")).containsExactly(READ_A, WRITE_B);
+        assertThat(users.rolesOf(eve(), "eve")).containsExactly("app");
+
+        users.revoke(ADMIN, "eve", "app");
+        assertThat(eve().rights().granted()).isEmpty();
+    }
+
+    @Test
+    void refusesARangeThatNoGrantCanSay() {
+        refuses(() -> roles.grant(ADMIN, "app", new Permission(new KeyRange(Key.of("a"), Key.of("c")), false)),
+                "a key, a prefix or all");
+        refuses(() -> roles.change(ADMIN, "app",
+                _ -> List.of(READ_A, new Permission(new KeyRange(Key.of("a"), null), false))), "a prefix");
+
+        assertThat(roles.permissions(ADMIN, "app")).isEmpty();
+    }
+
+    @Test
+    void keepsWhatOthersGrantMeanwhileAsItIs() {
+        roles.change(ADMIN, "app", before -> {
+            if (before.isEmpty()) {
+                grants.put(ADMIN, SHOP, APP, List.of(Grant.parse("editor kv")), null);
+            }
+            return Stream.concat(before.stream(), Stream.of(READ_A)).toList();
+        });
+
+        assertThat(eve().rights().granted()).hasToString("{shop=[editor kv, reader kv//a/*]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, shop, reader", "NONE, shop, reader items", "NONE, stock, reader kv", "READER, shop, reader kv"})
+    void leavesAGroupAloneThatMayDoMore(Role everywhere, String namespace, String grant) {
+        groups.put(ADMIN, new UserName("app"), everywhere, null);
+        grants.put(ADMIN, new NamespaceName(namespace), APP, List.of(Grant.parse(grant)), null);
+        users.add(ADMIN, "bob", null);
+
+        Stream.<Runnable>of(() -> users.grant(ADMIN, "bob", "app"), () -> users.revoke(ADMIN, "eve", "app"),
+                () -> roles.delete(ADMIN, "app"), () -> roles.grant(ADMIN, "app", WRITE_B))
+                .forEach(change -> refuses(change, "group app has rights beyond the keys of namespace shop"));
+    }
+
+    @Test
+    void showsAdminsAsRootAndNeitherMakesNorUnmakesOne() {
+        fixture.user("ann", Role.ADMIN);
+        users.add(ADMIN, "root", PASSWORD);
+        roles.add(ADMIN, "root");
+        users.grant(ADMIN, "ann", "root");
+
+        refuses(() -> users.grant(ADMIN, "root", "root"), "an admin of all of Roster");
+        refuses(() -> users.revoke(ADMIN, "ann", "root"), "an admin of all of Roster");
+        refuses(() -> users.delete(ADMIN, "ann"), "etcdserver: invalid auth management");
+        assertThat(fixture.logIn("root", PASSWORD).rights().highest()).isEqualTo(Role.NONE);
+        assertThat(users.rolesOf(ADMIN, "ann")).containsExactly("root");
+        assertThat(roles.list(ADMIN)).containsExactly("app", "root");
+    }
+
+    @Test
+    void anAdminOfTheNamespaceChangesNothingAndLearnsNoNames() {
+        grants.put(ADMIN, SHOP, Holder.of(fixture.user("bob", Role.EDITOR).name()), List.of(new Grant(Role.ADMIN)),
+                null);
+        Caller bob = fixture.logIn("bob", PASSWORD);
+
+        Stream.<Runnable>of(() -> users.list(bob), () -> users.add(bob, "eve", PASSWORD),
+                () -> users.delete(bob, "bob"),
+                () -> users.changePassword(bob, "bob", PASSWORD), () -> users.grant(bob, "bob", "app"),
+                () -> users.revoke(bob, "eve", "app"),
+                () -> users.rolesOf(bob, "eve"), () -> users.rolesOf(bob, "nobody"), () -> users.enable(bob),
+                () -> users.disable(bob),
+                () -> roles.list(bob), () -> roles.add(bob, "app"), () -> roles.delete(bob, "app"),
+                () -> roles.permissions(bob, "app"),
+                () -> roles.permissions(bob, "none"), () -> roles.grant(bob, "app", READ_A),
+                () -> roles.grant(eve(), "app", READ_A))
+                .forEach(call -> assertThatExceptionOfType(ForbiddenException.class).isThrownBy(call::run));
+    }
+
+    @Test
+    void addingAUserAgainLeavesTheirPassword() {
+        refuses(() -> users.add(ADMIN, "eve", "another long password"), "etcdserver: user name already exists");
+
+        assertThat(eve().name()).isEqualTo("eve");
+    }
+
+    @Test
+    void aUserWithoutPasswordSignsInOnceTheyHaveOne() {
+        users.add(ADMIN, "bob", null);
+        assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> fixture.logIn("bob", ""));
+
+        users.changePassword(ADMIN, "bob", PASSWORD);
+        assertThat(fixture.logIn("bob", PASSWORD).name()).isEqualTo("bob");
+    }
+
+    @Test
+    void confirmsAuthenticationOnlyAsItIs() {
+        users.enable(ADMIN);
+        users(SignIn.OFF).disable(ADMIN);
+
+        refuses(() -> users.disable(ADMIN), "roster.protocol.anonymous-role lets in");
+        refuses(() -> users(SignIn.OPTIONAL).enable(ADMIN), "without roster.protocol.anonymous-role");
+        refuses(() -> users(SignIn.OFF).enable(ADMIN), "without roster.security.enabled=false");
+    }
+
+    private EtcdUsers users(SignIn signIn) {
+        return new EtcdUsers(fixture.users, roles, new ReadFence(fixture.store), signIn);
+    }
+
+    private Caller eve() {
+        return fixture.logIn("eve", PASSWORD);
+    }
+
+    private static void refuses(Runnable call, String words) {
+        assertThatExceptionOfType(AdminException.class).isThrownBy(call::run).withMessageContaining(words);
+    }
+}
