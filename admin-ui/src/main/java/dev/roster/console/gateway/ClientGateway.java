@@ -20,8 +20,11 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 @Component
 final class ClientGateway implements Gateway, DisposableBean {
     private static final String PURPOSE = "console";
-    /** Checking a password takes long on a busy server, by intention. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    /**
+     * Longer than a server takes to say why it cannot help: it waits 8 s for a leader, and 5 s for its turn to check a password,
+     * which takes long by intention.
+     */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     /** A person waits: long enough for the election of a leader, not longer. */
     private static final Duration RETRY_FOR = Duration.ofSeconds(3);
 
