@@ -110,8 +110,9 @@
 
         <!-- Options that the server's JVM needs; tests and the launcher use the same file (docs/operating/jvm.md). -->
         <roster.jvm.options>"@${maven.multiModuleProjectDirectory}/registry-server/jvm.options"</roster.jvm.options>
-        <!-- Tests run most code a few times: a JVM that only begins to optimize it, and collects with one thread, needs half the time. -->
-        <argLine>${roster.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+        <!-- Tests run most code a few times: a JVM that only begins to optimize it, and collects with one thread, needs half the time.
+             With room for classes and compiled code it does not collect the whole heap whenever they grow. -->
+        <argLine>${roster.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</argLine>
     </properties>
 
     <dependencyManagement>

@@ -14,6 +14,11 @@
     <name>Roster starter for Spring Boot 4</name>
     <description>Spring Boot starter: discovery, registration and configuration from Roster</description>
 
+    <properties>
+        <!-- Tests that share a server run one after the other, which keeps only one processor busy. -->
+        <forkCount>2</forkCount>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>dev.roster</groupId>

@@ -18,6 +18,8 @@
         <maven.compiler.release>25</maven.compiler.release>
         <!-- Users run it, and write no code against it. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
+        <!-- Tests that share a server run one after the other, which keeps only one processor busy. -->
+        <forkCount>2</forkCount>
     </properties>
 
     <dependencies>
@@ -283,6 +285,16 @@
                         </goals>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <runOrder>alphabetical</runOrder>
+                    <systemPropertyVariables>
+                        <roster.test.jvm>+${surefire.forkNumber}</roster.test.jvm>
+                    </systemPropertyVariables>
+                </configuration>
             </plugin>
             <!-- The browser of page tests, which the console's own tests use, too. -->
             <plugin>

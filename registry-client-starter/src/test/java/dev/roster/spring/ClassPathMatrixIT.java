@@ -116,7 +116,7 @@ class ClassPathMatrixIT {
             roster.register("stock", "a", "h", 1).publish("orders", "greeting: hello");
             Path log = lastGood.resolve("output");
             List<String> command = new ArrayList<>(List.of(program.get().toString(), "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC", "-Xmx192m", "-cp",
+                    "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx192m", "-cp",
                     classes + File.pathSeparator
                             + classPath(jar -> !leftOut.test(jar.getFileName().toString())),
                     "MatrixApplication", "--spring.application.name=orders", "--spring.config.import=roster:",

@@ -21,6 +21,7 @@ public final class RosterProcessBuilder {
 
     /** A quick start matters more to tests than speed later on; options that are given come after these. */
     private static final List<String> QUICK_START_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+            "-XX:MetaspaceSize=256m",
             "-Xmx512m");
 
     final Map<String, String> environment = new LinkedHashMap<>();

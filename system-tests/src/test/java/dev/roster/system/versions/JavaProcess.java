@@ -27,7 +27,8 @@ record JavaProcess(Process process, Path log) implements AutoCloseable {
         Optional<Path> home = home(java);
         assumeTrue(home.isPresent(), "there is no Java " + java + " here: set JAVA_" + java + "_HOME");
         List<String> command = new ArrayList<>(
-                List.of(home.get().resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+                List.of(home.get().resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                        "-XX:MetaspaceSize=256m"));
         command.addAll(arguments);
         Path log = directory.resolve("output");
         return new JavaProcess(new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)

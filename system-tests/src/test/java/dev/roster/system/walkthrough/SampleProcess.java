@@ -41,7 +41,8 @@ final class SampleProcess implements AutoCloseable {
         Path log = directory.resolve(name + "-" + port + ".log");
         ProcessBuilder builder = new ProcessBuilder(
                 List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC", "-jar", jar(name).toString(), "--server.port=" + port))
+                        "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-jar", jar(name).toString(),
+                        "--server.port=" + port))
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("ROSTER_CLIENT_ADDRESSES", roster.toString());
         builder.environment().put("ROSTER_CLIENT_TOKEN", token);
