@@ -15,6 +15,7 @@ public final class KeyCensus {
     private static final Key REGISTRY = Key.of("registry/");
     private static final Key ITEMS = Key.of("config/head/");
     private static final Key USERS = Key.of("security/user/");
+    private static final Key KEYS = Key.of("kv/");
     private static final int READ_AT_ONCE = 1_000;
 
     private final Key wantedUser;
@@ -23,6 +24,7 @@ public final class KeyCensus {
     private long instances;
     private long items;
     private long users;
+    private long keys;
     private boolean hasUser;
 
     /** @param user name of a user to look for */
@@ -32,7 +34,7 @@ public final class KeyCensus {
 
     static KeyCensus of(ReadView view, String user) {
         KeyCensus census = new KeyCensus(user);
-        for (Key prefix : List.of(ITEMS, REGISTRY, USERS)) {
+        for (Key prefix : List.of(ITEMS, KEYS, REGISTRY, USERS)) {
             KeyRange range = KeyRange.prefix(prefix);
             List<KeyValue> keys = view.read(range, READ_AT_ONCE).keys();
             while (!keys.isEmpty()) {
@@ -50,6 +52,12 @@ public final class KeyCensus {
         } else if (key.startsWith(USERS)) {
             users++;
             hasUser |= key.equals(wantedUser);
+        } else if (key.startsWith(KEYS)) {
+            // kv/<namespace>/<tree>/ begins a key of a client; kv/<namespace>/<tree>! begins what the tree notes for itself.
+            int tree = key.indexOf('/', KEYS.size()) + 1;
+            int slash = key.indexOf('/', tree);
+            int mark = key.indexOf('!', tree);
+            keys += slash >= 0 && (mark < 0 || slash < mark) ? 1 : 0;
         } else if (key.startsWith(REGISTRY)) {
             // registry/<namespace>/<service>! is the definition; an instance has its id behind that.
             String text = key.utf8();
@@ -73,6 +81,11 @@ public final class KeyCensus {
     /** Returns how many items of configuration there are, without deleted ones. */
     public long items() {
         return items;
+    }
+
+    /** Returns how many keys clients have, in all trees. */
+    public long keys() {
+        return keys;
     }
 
     /** Returns how many users there are. */
