@@ -23,20 +23,28 @@ import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.ChangeFeed.Subscription;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.kv.KeyException.AnswerTooLargeException;
+import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +54,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +100,39 @@ class ChangeFeedTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    private static Interest keys(String... prefixes) {
+        return new Interest(List.of(), List.of(), GrayClient.UNKNOWN, Stream.of(prefixes)
+                .map(prefix -> new KeyInterest(new NamespaceName("shop"), KeyRange.prefix(prefix))).toList());
+    }
+
+    private void putKey(String key, Value value) {
+        Outcome.await(local.store.commit(Txn.of(new PutKey(Key.of("kv/shop/keys/" + key), value))));
+    }
+
+    @Test
+    void followsKeysFromTheirSnapshotAndTellsEachChangeOnce() {
+        putKey("a", Value.EMPTY);
+        Snapshot snapshot = feed.snapshot(READER, keys("a", "ab"));
+
+        feed.follow(READER, keys("a", "ab"), snapshot.revision(), heard);
+        putKey("other", Value.EMPTY);
+        putKey("abc", Value.EMPTY);
+
+        assertThat(snapshot.keys()).map(status -> status.keys().size()).containsExactly(1, 0);
+        Awaitility.await("the change").until(() -> !heard.changes.isEmpty());
+        assertThat(heard.changes.remove().keys()).map(change -> change.namespace() + " " + change.event().key())
+                .containsExactly("shop abc");
+    }
+
+    @Test
+    void refusesKeysThatAreNotGrantedOrTooLargeForASnapshot() {
+        List.of("a1", "a2", "a3").forEach(key -> putKey(key, Value.of(new byte[KeyLimits.MAX_VALUE_BYTES])));
+
+        assertThatThrownBy(() -> feed.snapshot(READER, keys("a"))).isInstanceOf(AnswerTooLargeException.class);
+        assertThatThrownBy(() -> feed.follow(Callers.of(Role.NONE), keys("a"), 0, heard))
+                .isInstanceOf(ForbiddenException.class);
     }
 
     @Test

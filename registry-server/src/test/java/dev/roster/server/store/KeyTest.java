@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,5 +118,14 @@ class KeyTest {
     void allLieInTheRangeOfAll() {
         assertThat(KeyRange.ALL.contains(key("00"))).isTrue();
         assertThat(KeyRange.ALL.contains(key("ffffff"))).isTrue();
+    }
+
+    @Test
+    void valuesInPiecesCompareAsTheirBytesDo() {
+        String piece = "a".repeat(Value.PIECE_BYTES);
+        List<Value> ascending = Stream.of("a", piece, piece + "a", piece + piece, piece + piece + "a", piece + "é", "b")
+                .map(Value::of).toList();
+
+        assertThat(ascending.reversed().stream().sorted()).containsExactlyElementsOf(ascending);
     }
 }
