@@ -70,6 +70,10 @@ service:
   # map of string to string: annotations of the service for clients.
   annotations: {}
 
+# map of name to port, such as {etcd: 2379}: protocols of other systems that the members speak (docs/operating/protocols.md).
+# Pods and services have that port, and the network policy treats it as it does 7400.
+protocols: {}
+
 networkPolicy:
   # boolean: whether only members may reach the members' port 7401, and only 'clients' port 7400.
   enabled: true

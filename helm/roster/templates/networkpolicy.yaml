@@ -16,6 +16,10 @@ spec:
     - ports:
         - port: http
           protocol: TCP
+        {{- range $name, $port := .Values.protocols }}
+        - port: {{ $name }}
+          protocol: TCP
+        {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

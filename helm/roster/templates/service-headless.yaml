@@ -16,6 +16,11 @@ spec:
     - name: http
       port: 7400
       targetPort: http
+    {{- range $name, $port := .Values.protocols }}
+    - name: {{ $name }}
+      port: {{ int $port }}
+      targetPort: {{ $name }}
+    {{- end }}
     {{- if gt (int .Values.replicaCount) 1 }}
     - name: raft
       port: 7401

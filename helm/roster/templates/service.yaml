@@ -20,3 +20,8 @@ spec:
     - name: http
       port: {{ .Values.service.port }}
       targetPort: http
+    {{- range $name, $port := .Values.protocols }}
+    - name: {{ $name }}
+      port: {{ int $port }}
+      targetPort: {{ $name }}
+    {{- end }}

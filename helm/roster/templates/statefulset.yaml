@@ -108,12 +108,28 @@ spec:
             - name: ROSTER_CLUSTER_TLS_CA
               value: /etc/roster/cluster-tls/ca.crt
             {{- end }}
+            {{- if .Values.protocols }}
+            - name: ROSTER_PROTOCOL_ENABLED
+              value: {{ keys .Values.protocols | sortAlpha | join "," | quote }}
+            {{- if not $clustered }}
+            - name: ROSTER_PROTOCOL_ADVERTISEDHOST
+              value: {{ include "roster.memberHost" (dict "root" $ "ordinal" 0) | quote }}
+            {{- end }}
+            {{- range $name, $port := .Values.protocols }}
+            - name: ROSTER_PROTOCOL_{{ upper $name }}_PORT
+              value: {{ int $port | quote }}
+            {{- end }}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           ports:
             - name: http
               containerPort: 7400
+            {{- range $name, $port := .Values.protocols }}
+            - name: {{ $name }}
+              containerPort: {{ int $port }}
+            {{- end }}
             {{- if $clustered }}
             - name: raft
               containerPort: 7401

@@ -72,6 +72,22 @@ class ChartRenderingTest {
     }
 
     @Test
+    void opensThePortOfAProtocolAllTheWay() {
+        var chart = Chart.render("{replicaCount: 1, protocols: {etcd: 12379}}");
+
+        assertThat(chart.environment()).containsEntry("ROSTER_PROTOCOL_ENABLED", "etcd")
+                .containsEntry("ROSTER_PROTOCOL_ETCD_PORT", "12379");
+        assertThat(chart.environment().get("ROSTER_PROTOCOL_ADVERTISEDHOST"))
+                .startsWith("demo-roster-0.demo-roster-headless.infra");
+        assertThat(chart.container().items("ports"))
+                .extracting(port -> port.text("name") + " " + port.get("containerPort")).contains("etcd 12379");
+        assertThat(chart.matching("Service")).hasSize(2).allSatisfy(service -> assertThat(service.items("spec.ports"))
+                .extracting(port -> port.text("targetPort") + " " + port.get("port")).contains("etcd 12379"));
+        assertThat(chart.only("NetworkPolicy", "demo-roster").items("spec.ingress").getFirst().items("ports"))
+                .extracting(port -> port.text("port")).containsExactly("http", "etcd");
+    }
+
+    @Test
     void membersHaveNamesBeforeTheyAreReady() {
         var chart = Chart.render();
         var headless = chart.only("Service", chart.statefulSet().text("spec.serviceName"));
