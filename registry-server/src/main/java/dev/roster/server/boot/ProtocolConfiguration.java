@@ -21,6 +21,7 @@ import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.trust.ServerCertificate;
+import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.RevisionSource;
 import dev.roster.server.web.Shares;
@@ -76,14 +77,16 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Gates gates(ProtocolProperties properties, KnownCallers callers, Shares shares, LastingCalls lasting,
+    Gates gates(ProtocolProperties properties, KnownCallers callers, Shares shares, BodyBudget bodies,
+            LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, MeterRegistry meters) {
         Map<Protocol, NamespaceName> namespaces = new EnumMap<>(Protocol.class);
         properties.protocols()
                 .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
         return new Gates(namespaces,
-                new Gates.Parts(callers, shares, lasting, audit, uses, problems, Thread::startVirtualThread, meters));
+                new Gates.Parts(callers, shares, bodies, lasting, audit, uses, problems, Thread::startVirtualThread,
+                        meters));
     }
 
     @Bean
@@ -92,13 +95,22 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Ports ports(ProtocolProperties properties, ServerCertificate serverCertificate, Environment environment,
-            MeterRegistry meters) {
-        Runtime runtime = Runtime.getRuntime();
-        return new Ports(
-                new Connections(properties.maxConnections(), properties.memoryBytes(runtime.maxMemory()), meters),
+    Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters) {
+        return new Connections(properties.maxConnections(), properties.memoryBytes(Runtime.getRuntime().maxMemory()),
+                meters);
+    }
+
+    @Bean
+    Ticker connectionTicker(Connections connections) {
+        return new Ticker("connection-ticker", connections::relieve, Duration.ofSeconds(5));
+    }
+
+    @Bean
+    Ports ports(Connections connections, ProtocolProperties properties, ServerCertificate serverCertificate,
+            Environment environment) {
+        return new Ports(connections,
                 ProtectedMode.hasTls(environment) ? serverCertificate::newEngine : null,
-                Objects.requireNonNullElse(properties.threads(), runtime.availableProcessors()),
+                Objects.requireNonNullElse(properties.threads(), Runtime.getRuntime().availableProcessors()),
                 new DefaultThreadFactory("protocol", true));
     }
 

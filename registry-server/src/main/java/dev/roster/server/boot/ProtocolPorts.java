@@ -31,6 +31,8 @@ final class ProtocolPorts implements SmartLifecycle {
     /** For what was begun before a stop. Clients that have vanished never say farewell, and the web server needs its time too. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    private static final int MAX_PORT = 65_535;
+
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
     private final Ports ports;
@@ -55,14 +57,24 @@ final class ProtocolPorts implements SmartLifecycle {
             RosterProperties.Cluster cluster, boolean tls) {
         Map<Protocol, Ports.Address> addresses = new EnumMap<>(Protocol.class);
         properties.protocols().forEach((protocol, listener) -> {
+            int port = port(protocol, listener.port(), properties.portOffset());
             URI url = listener.advertisedUrl();
             if (url == null) {
                 url = url(tls, Objects.requireNonNullElseGet(properties.advertisedHost(), () -> host(bound, cluster)),
-                        listener.port());
+                        port);
             }
-            addresses.put(protocol, new Ports.Address(new InetSocketAddress(bound, listener.port()), url));
+            addresses.put(protocol, new Ports.Address(new InetSocketAddress(bound, port), url));
         });
         return addresses;
+    }
+
+    private static int port(Protocol protocol, int port, int offset) {
+        if (port + offset > MAX_PORT) {
+            throw new StartRefusedException("roster.protocol." + protocol.label()
+                    + ".port and roster.protocol.port-offset add up to " + (port + offset) + ".",
+                    "Choose them so that the port is at most " + MAX_PORT + ".");
+        }
+        return port == 0 ? 0 : port + offset;
     }
 
     private static String host(@Nullable InetAddress bound, RosterProperties.Cluster cluster) {

@@ -2,6 +2,7 @@ package dev.roster.server.protocol;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.TokenUses;
+import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,7 +26,8 @@ public final class Gates {
      *
      * @param threads gives a thread to each task that may block
      */
-    public record Parts(KnownCallers callers, Shares shares, LastingCalls lasting, ProtocolAudit audit, TokenUses uses,
+    public record Parts(KnownCallers callers, Shares shares, BodyBudget bodies, LastingCalls lasting,
+            ProtocolAudit audit, TokenUses uses,
             ProblemTable problems,
             Executor threads, MeterRegistry meters) {}
 

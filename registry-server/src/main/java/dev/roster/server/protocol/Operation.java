@@ -31,7 +31,7 @@ public record Operation(String name, Trace trace, String action, Role role, bool
         return new Operation(name, Trace.UNAUDITED, "", Role.APPLICATION, false, false, false);
     }
 
-    /** Returns an ordinary write, which is {@linkplain ProtocolAudit.Detail summed up} unless the operator wants each. */
+    /** Returns an ordinary write, which is {@linkplain AuditDetail summed up} unless the operator wants each. */
     public static Operation write(String name, String action) {
         return new Operation(name, Trace.WRITE, action, Role.APPLICATION, false, false, false);
     }

@@ -38,6 +38,7 @@ final class Passage<T> {
     /** Whose share is taken. */
     private @Nullable String holder;
     private @Nullable Runnable namespaceShare;
+    private @Nullable Runnable bodyMemory;
 
     /** For whom the work has begun. */
     private @Nullable Caller served;
@@ -76,20 +77,26 @@ final class Passage<T> {
     private void identify(@Nullable Credentials credentials) {
         Optional<Known> known = parts.callers().find(peer, credentials, gate.namespace());
         if (known.isPresent()) {
-            admit(known.get());
+            admit(known.get(), credentials);
         } else if (credentials != null) {
-            // Until they are known, all at one address have one share.
-            takeShare("(unknown) at " + peer.address());
-            gate.onOwnThread(() -> step(() -> {
-                Known checked = parts.callers().authenticate(peer, credentials);
-                giveShare();
-                peer.executor().execute(() -> step(() -> admit(checked)));
-            }));
+            check(credentials);
         } else if (operation.isOpen()) {
-            admit(nobody());
+            enter(nobody());
         } else {
             throw new UnauthenticatedException("Valid credentials are needed");
         }
+    }
+
+    /** Until they are known, all at one address have one share. A request stays in memory meanwhile, even if its client goes. */
+    private void check(Credentials shown) {
+        String stranger = "(unknown) at " + peer.address();
+        takeShare(stranger);
+        bodyMemory = parts.bodies().take(stranger, peer.requestBytes());
+        gate.onOwnThread(() -> step(() -> {
+            Known checked = parts.callers().authenticate(peer, shown);
+            giveShare();
+            peer.executor().execute(() -> step(() -> admit(checked, shown)));
+        }));
     }
 
     private Known nobody() {
@@ -97,8 +104,11 @@ final class Passage<T> {
     }
 
     /** A browser adds its address, its certificate and a password that was once typed to whatever a page sends, but no token. */
-    private void admit(Known known) {
-        if (known.caller().means() == Caller.Means.TOKEN || !peer.mayBeWebPage()) {
+    private void admit(Known known, @Nullable Credentials shown) {
+        Caller.Means means = known.caller().means();
+        boolean byToken = means == Caller.Means.TOKEN
+                || (shown instanceof Credentials.Bearer && means != Caller.Means.NONE);
+        if (byToken || !peer.mayBeWebPage()) {
             enter(known);
         } else if (operation.isOpen()) {
             enter(nobody());
@@ -149,7 +159,9 @@ final class Passage<T> {
     }
 
     private void noteUse(Caller caller) {
-        parts.uses().note(caller, operation.role(), operation.role() == Role.ADMIN ? null : gate.namespace());
+        if (caller.token() != null && caller.rights().allowSomewhere(operation.role(), gate.namespace(), null)) {
+            parts.uses().note(caller, operation.role(), operation.role() == Role.ADMIN ? null : gate.namespace());
+        }
     }
 
     /** Shares are given back before the client hears of it, which may call again at once. */
@@ -196,6 +208,10 @@ final class Passage<T> {
     }
 
     private void giveShare() {
+        if (bodyMemory != null) {
+            bodyMemory.run();
+            bodyMemory = null;
+        }
         if (holder != null) {
             quota().give(holder);
             holder = null;

@@ -19,6 +19,9 @@ public interface Peer {
     /** Returns the one thread that serves its connection, and others. Nothing may block it. */
     ScheduledExecutorService executor();
 
+    /** Returns the size of the request that was read last. */
+    long requestBytes();
+
     /** Counts memory that is kept for it. When the member has no more, the connection that holds most is closed. */
     void hold(long bytes);
 

@@ -22,19 +22,11 @@ public final class ProtocolAudit {
     static final int MAX_ALIKE = 60;
 
     private final AuditLog log;
-    private final Detail detail;
+    private final AuditDetail detail;
     private final Map<Alike, Sum> sums = new ConcurrentHashMap<>();
 
     /** How many audited calls there were since the last sum, by caller and action. */
     private final Map<List<String>, Integer> entries = new ConcurrentHashMap<>();
-
-    /** How much is told of ordinary writes. */
-    public enum Detail {
-        /** A caller's first write of a kind has an entry; then one entry now and then counts the rest. */
-        SUMMARY,
-        /** Each has an entry, which is stored with it. */
-        EVERY
-    }
 
     /** Not by address or token, of which one application may have thousands. */
     private record Alike(Gate gate, String caller, String action, String outcome) {}
@@ -42,7 +34,7 @@ public final class ProtocolAudit {
     private record Sum(Caller last, long untold) {}
 
     /** Makes it. */
-    public ProtocolAudit(AuditLog log, Detail detail) {
+    public ProtocolAudit(AuditLog log, AuditDetail detail) {
         this.log = log;
         this.detail = detail;
     }
@@ -65,8 +57,8 @@ public final class ProtocolAudit {
     boolean hasOwnEntry(Caller caller, Operation operation) {
         return switch (operation.trace()) {
             case READ, UNAUDITED -> false;
-            case WRITE -> detail == Detail.EVERY;
-            case AUDITED -> detail == Detail.EVERY || operation.role() == Role.ADMIN || entries.size() >= MAX_SUMS
+            case WRITE -> detail == AuditDetail.EVERY;
+            case AUDITED -> detail == AuditDetail.EVERY || operation.role() == Role.ADMIN || entries.size() >= MAX_SUMS
                     || entries.merge(List.of(caller.name(), operation.action()), 1, Integer::sum) <= MAX_ALIKE;
         };
     }

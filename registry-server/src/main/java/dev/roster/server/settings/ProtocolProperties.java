@@ -3,8 +3,8 @@ package dev.roster.server.settings;
 import dev.roster.server.argument.AddressRange;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.AnonymousAccess;
+import dev.roster.server.protocol.AuditDetail;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.ProtocolAudit;
 import dev.roster.server.security.Role;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -28,12 +28,13 @@ import org.springframework.validation.annotation.Validated;
  * Protocols of other systems, for their own clients.
  *
  * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd}.
+ * @param portOffset Added to the port of each protocol, for several members on one machine.
  * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. Unless it is said,
  *     {@code server.address}; if that is all addresses, the host by which the other members know this one, or the name of the machine.
  * @param anonymousRole Role of clients without credentials in the namespace of their protocol, at most {@code editor}.
  * @param anonymousNetworks Ranges of addresses from which clients get in without credentials, such as {@code 10.0.0.0/8}. Needed
  *     for the anonymous role when the server listens beyond loopback.
- * @param audit How much the audit log tells of ordinary writes.
+ * @param audit How much the audit log tells of ordinary writes: {@code summary} or {@code every}.
  * @param maxConnections Most connections to all these ports together. One address may have half of them.
  * @param maxMemory Most memory that requests and unsent answers hold together, {@code 64MB} or more. An eighth of the heap, unless it is said.
  * @param threads How many threads serve the connections. As many as there are processors, unless it is said.
@@ -41,9 +42,10 @@ import org.springframework.validation.annotation.Validated;
  */
 @Validated
 @ConfigurationProperties("roster.protocol")
-public record ProtocolProperties(@DefaultValue List<String> enabled, @Nullable String advertisedHost,
+public record ProtocolProperties(@DefaultValue List<String> enabled,
+        @DefaultValue("0") @Min(0) @Max(65535) int portOffset, @Nullable String advertisedHost,
         @DefaultValue("none") Role anonymousRole,
-        @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") ProtocolAudit.Detail audit,
+        @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") AuditDetail audit,
         @DefaultValue("10000") @Min(2) int maxConnections, @Nullable DataSize maxMemory,
         @Min(1) @Max(256) @Nullable Integer threads,
         @DefaultValue @Valid Etcd etcd) {

@@ -51,6 +51,20 @@ public final class BodyBudget {
         return small.taken() + large.taken();
     }
 
+    /**
+     * Takes memory for a body that has been read already.
+     *
+     * @return gives it back
+     * @throws ProblemException if there is no more
+     */
+    public Runnable take(String by, long bytes) {
+        Portion portion = new Portion();
+        if (bytes > 0) {
+            portion.take(by, bytes, bytes <= SMALL_BYTES);
+        }
+        return portion::close;
+    }
+
     /** Returns what one request takes of it, nothing at first. */
     Portion portion() {
         return new Portion();

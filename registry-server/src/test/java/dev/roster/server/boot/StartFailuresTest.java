@@ -27,6 +27,13 @@ class StartFailuresTest extends ServerTest {
     }
 
     @Test
+    void saysThatAProtocolIsUnknown(CapturedOutput output) {
+        start("--server.port=0", "--roster.data-dir=" + directory, "--roster.protocol.enabled=ectd");
+
+        assertThat(output).contains("roster.protocol.enabled names ectd").doesNotContain("\tat ");
+    }
+
+    @Test
     void saysThatTheDataDirectoryIsTaken(CapturedOutput output) {
         start("--server.port=0", "--roster.data-dir=" + dataDirectory());
 

@@ -31,33 +31,33 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Signs certificates that are valid for an hour. */
-final class TestAuthority {
+public final class TestAuthority {
     private final KeyPair keys = newKeys();
     private final X500Name name = new X500Name("CN=Test authority");
     private final X509Certificate certificate;
 
-    TestAuthority() {
+    public TestAuthority() {
         this.certificate = sign(name, keys, true);
     }
 
     /** A certificate with its key. */
-    record Identity(PrivateKey key, X509Certificate certificate) {
+    public record Identity(PrivateKey key, X509Certificate certificate) {
 
         /** Writes both as PEM. */
-        void write(Path certificates, Path keys) throws IOException, GeneralSecurityException {
+        public void write(Path certificates, Path keys) throws IOException, GeneralSecurityException {
             Files.writeString(certificates, pem("CERTIFICATE", certificate.getEncoded()));
             Files.writeString(keys, pem("PRIVATE KEY", key.getEncoded()));
         }
     }
 
     /** Returns a certificate of a name, such as {@code CN=orders}, with alternative names. */
-    Identity issue(String subject, GeneralName... names) {
+    public Identity issue(String subject, GeneralName... names) {
         KeyPair own = newKeys();
         return new Identity(own.getPrivate(), sign(new X500Name(subject), own, false, names));
     }
 
     /** Returns what trusts this authority, and shows an identity. */
-    SSLContext context(Identity shown) {
+    public SSLContext context(Identity shown) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -75,7 +75,7 @@ final class TestAuthority {
         }
     }
 
-    String pem() throws GeneralSecurityException {
+    public String pem() throws GeneralSecurityException {
         return pem("CERTIFICATE", certificate.getEncoded());
     }
 

@@ -6,9 +6,11 @@ import io.grpc.ServerCall;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -21,11 +23,15 @@ public final class Connection implements Peer {
     /** So far below zero that it stays there, whatever is still held and released. */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
+    /** In which a fast network takes some megabytes. */
+    private static final Duration PUSH_AGAIN = Duration.ofMillis(50);
+
     private final Channel channel;
     private final Connections all;
     private final String address;
     private final AtomicLong held = new AtomicLong();
     private volatile Optional<X509Certificate> certificate = Optional.empty();
+    private volatile long requestBytes;
 
     Connection(Channel channel, String address, Connections all) {
         this.channel = channel;
@@ -60,6 +66,11 @@ public final class Connection implements Peer {
     }
 
     @Override
+    public long requestBytes() {
+        return requestBytes;
+    }
+
+    @Override
     public void hold(long bytes) {
         if (bytes != 0 && isOpen(held.getAndAdd(bytes))) {
             all.count(bytes);
@@ -90,6 +101,10 @@ public final class Connection implements Peer {
         }
     }
 
+    void delivers(long bytes) {
+        requestBytes = bytes;
+    }
+
     long held() {
         return held.get();
     }
@@ -105,6 +120,23 @@ public final class Connection implements Peer {
     /** Tells whether it may begin another call. */
     boolean hasRoom() {
         return isOpen() && all.hasRoomBeside(held.get());
+    }
+
+    /** Tells whether an answer of a size had better not be sent, beside those that are unread. */
+    boolean isOverfullWith(long bytes) {
+        return all.isNearlyFullWith(bytes);
+    }
+
+    /** Tells whether its streams may send what could also wait. */
+    boolean mayPush() {
+        return hasRoom() && !all.isNearlyFullWith(0);
+    }
+
+    /** Has a stream that {@linkplain #mayPush had to wait} try again. */
+    void pushLater(Runnable again) {
+        if (isOpen()) {
+            var _ = executor().schedule(again, PUSH_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Closes it without a farewell: the handlers, which would wait for what is unsent, are passed by. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,8 +16,9 @@ import org.slf4j.LoggerFactory;
  * Bounds the connections to all ports of a member, and the memory that they hold: requests that are being read or worked on, and
  * answers that are not sent yet.
  *
- * <p>When half of the memory is taken, those that hold much are told that the member is busy. When all of it is, the one that holds most
- * is cut: a client that never reads would not read a refusal either, and must not keep others out. Thread-safe.
+ * <p>When half of the memory is taken, those that hold much are told that the member is busy, and their streams wait. From three
+ * quarters on all streams wait. When all is taken, or the shortage lasts, the one that holds most is cut: a client that never reads would
+ * not read a refusal either, and must not keep others out. Thread-safe.
  */
 public final class Connections {
 
@@ -35,6 +37,9 @@ public final class Connections {
     private final AtomicLong bytes = new AtomicLong();
     private final Counter tooMany;
     private final Counter tooLarge;
+
+    /** Whether half of the memory has been taken all the time since the last {@link #relieve}. */
+    private volatile boolean scarce;
 
     /**
      * Makes it.
@@ -77,27 +82,42 @@ public final class Connections {
         return held < maxBytes / MUCH || bytes.get() < maxBytes / 2;
     }
 
+    boolean isNearlyFullWith(long more) {
+        return bytes.get() + more >= maxBytes / 4 * 3;
+    }
+
     /** Counts more memory, or less. */
     void count(long change) {
-        if (bytes.addAndGet(change) > maxBytes && change > 0) {
-            makeRoom();
+        long now = bytes.addAndGet(change);
+        if (now > maxBytes && change > 0) {
+            cutWhile(_ -> bytes.get() > maxBytes);
+        } else if (scarce && now < maxBytes / 2) {
+            scarce = false;
         }
+    }
+
+    /** Ends a shortage that has lasted since the call before, so that no stream waits for ever. To be called every few seconds. */
+    public void relieve() {
+        if (scarce) {
+            cutWhile(largest -> !largest.mayPush());
+        }
+        scarce = bytes.get() >= maxBytes / 2;
     }
 
     void cutAll() {
         all.forEach(Connection::cut);
     }
 
-    /** One is enough: it holds at least what was just added. */
-    private synchronized void makeRoom() {
-        if (bytes.get() > maxBytes) {
-            all.stream().max(Comparator.comparingLong(Connection::held)).ifPresent(largest -> {
-                log.warn(
-                        "A connection from {} holds {} bytes and is closed: all together may hold {} (roster.protocol.max-memory)",
-                        largest.address(), largest.held(), maxBytes);
-                tooLarge.increment();
-                largest.cut();
-            });
+    private synchronized void cutWhile(Predicate<Connection> needed) {
+        while (true) {
+            Connection largest = all.stream().max(Comparator.comparingLong(Connection::held)).orElse(null);
+            if (largest == null || largest.held() <= 0 || !needed.test(largest)) {
+                return;
+            }
+            log.warn("A connection from {} holds {} bytes and is closed: memory is short (roster.protocol.max-memory)",
+                    largest.address(), largest.held());
+            tooLarge.increment();
+            largest.cut();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.port;
 
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -12,7 +12,9 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Stream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,52 +25,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInterceptor {
 
-    /** About what the objects of an open call take, with usual headers. */
-    private static final int CALL_BYTES = 2048;
+    /** About what the objects of an open call take. */
+    private static final long CALL_BYTES = 1536;
 
     /** What goes before each message: a flag and its length. */
     private static final int PREFIX_BYTES = 5;
 
+    private static final Context.Key<Messages> MESSAGES = Context.key("roster.messages");
+
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return new Messages(Math.max(CALL_BYTES, Negotiator.sizeOf(headers)));
+        return new Messages(CALL_BYTES + Negotiator.sizeOf(headers));
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
             ServerCallHandler<Q, A> next) {
-        Connection connection = Connection.of(call);
-        if (!connection.hasRoom()) {
-            call.close(Status.RESOURCE_EXHAUSTED.withDescription(Connections.BUSY), new Metadata());
-            return new ServerCall.Listener<>() {};
-        }
-        return next.startCall(new SimpleForwardingServerCall<>(call) {
-            private boolean dropped;
-
-            // Answers that were under way when the connection was cut would take memory that nobody counts.
-            @Override
-            public void sendMessage(A message) {
-                if (connection.isOpen()) {
-                    super.sendMessage(message);
-                } else {
-                    dropped = true;
-                }
-            }
-
-            @Override
-            public void close(Status status, Metadata trailers) {
-                super.close(dropped ? Status.UNAVAILABLE : status, trailers);
-            }
-        }, headers);
+        BoundedCall<Q, A> bounded = new BoundedCall<>(call);
+        MESSAGES.get().countFor(bounded);
+        return bounded.start(headers, next);
     }
 
-    /** Holds a request until its call ends, a message of a stream until it is read, and an answer until {@link Frames} has seen it go. */
+    /**
+     * Holds a request until its call ends, a message of a stream until it is read, and an answer until {@link Frames} has seen it go. All but
+     * answers come on the connection's thread.
+     */
     private static final class Messages extends ServerStreamTracer {
 
         private final long callBytes;
-        private volatile @Nullable Connection connection;
+        private volatile @Nullable BoundedCall<?, ?> call;
         private boolean single;
-        private boolean closed;
+        private boolean ended;
         private long received;
 
         Messages(long callBytes) {
@@ -76,25 +63,32 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
         }
 
         @Override
-        public synchronized void serverCallStarted(ServerCallInfo<?, ?> call) {
-            if (!closed) {
-                connection = call.getAttributes().get(Connection.KEY);
-                single = call.getMethodDescriptor().getType().clientSendsOneMessage();
-                hold(callBytes);
+        public Context filterContext(Context context) {
+            return context.withValue(MESSAGES, this);
+        }
+
+        void countFor(BoundedCall<?, ?> started) {
+            call = started;
+            single = started.getMethodDescriptor().getType().clientSendsOneMessage();
+            hold(callBytes);
+        }
+
+        @Override
+        public void inboundWireSize(long bytes) {
+            BoundedCall<?, ?> known = call;
+            if (ended || known == null) {
+                return;
+            }
+            received += bytes;
+            hold(bytes);
+            if (single) {
+                known.requestHas(received);
             }
         }
 
         @Override
-        public synchronized void inboundWireSize(long bytes) {
-            if (!closed) {
-                received += bytes;
-                hold(bytes);
-            }
-        }
-
-        @Override
-        public synchronized void inboundMessageRead(int number, long wireBytes, long plainBytes) {
-            if (!single && !closed) {
+        public void inboundMessageRead(int number, long wireBytes, long plainBytes) {
+            if (!single && !ended) {
                 hold(-received);
                 received = 0;
             }
@@ -106,15 +100,15 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
         }
 
         @Override
-        public synchronized void streamClosed(Status status) {
-            closed = true;
+        public void streamClosed(Status status) {
+            ended = true;
             hold(-callBytes - received);
         }
 
         private void hold(long bytes) {
-            Connection known = connection;
+            BoundedCall<?, ?> known = call;
             if (known != null) {
-                known.hold(bytes);
+                known.connection().hold(bytes);
             }
         }
     }
@@ -146,31 +140,39 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
-            lookSoon();
+            lookSoon(context);
         }
 
-        private void lookSoon() {
+        private void lookSoon(ChannelHandlerContext context) {
             if (!looking && connection.isOpen()) {
                 looking = true;
-                var _ = connection.executor().schedule(this::look, LOOK_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+                var _ = connection.executor().schedule(() -> look(context), LOOK_AFTER.toMillis(),
+                        TimeUnit.MILLISECONDS);
             }
         }
 
-        private void look() {
+        private void look(ChannelHandlerContext context) {
             long before = unasked;
             unasked = 0;
             looking = false;
             try {
                 http2.connection().forEachActiveStream(stream -> {
-                    unasked += http2.decoder().flowController().unconsumedBytes(stream);
+                    if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
+                        // Answered before its request has ended: gRPC reads no more, and would leave it open (RFC 9113, section 8.1).
+                        var _ = http2.resetStream(context.pipeline().context(http2), stream.id(),
+                                Http2Error.NO_ERROR.code(), context.newPromise());
+                    } else {
+                        unasked += http2.decoder().flowController().unconsumedBytes(stream);
+                    }
                     return true;
                 });
             } catch (Http2Exception e) {
                 connection.cut();
             }
+            context.flush();
             connection.hold(unasked - before);
             if (unasked > 0) {
-                lookSoon();
+                lookSoon(context);
             }
         }
     }

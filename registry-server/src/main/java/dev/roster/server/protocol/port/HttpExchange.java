@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ public final class HttpExchange implements Peer {
     private final byte[] body;
     private final Ending ending;
     private final AtomicLong unsent = new AtomicLong();
+    private final AtomicBoolean waiting = new AtomicBoolean();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile Runnable onWritable = () -> {};
 
@@ -195,12 +197,22 @@ public final class HttpExchange implements Peer {
         send(0, () -> LastHttpContent.EMPTY_LAST_CONTENT);
     }
 
-    /** Tells whether the client keeps up with what is written. */
+    /** Tells whether the client keeps up with what is written, and the member has memory for more. */
     public boolean isWritable() {
-        return unsent.get() < WRITABLE_BELOW_BYTES && connection.isOpen() && !closed.isDone();
+        if (unsent.get() >= WRITABLE_BELOW_BYTES || closed.isDone()) {
+            return false;
+        }
+        boolean may = connection.mayPush();
+        if (!may && !waiting.getAndSet(true)) {
+            connection.pushLater(() -> {
+                waiting.set(false);
+                wake();
+            });
+        }
+        return may;
     }
 
-    /** Says what runs on the connection's thread whenever the client has caught up. */
+    /** Says what runs on the connection's thread whenever it is {@linkplain #isWritable writable} again. */
     public void onWritable(Runnable task) {
         onWritable = task;
     }
@@ -239,6 +251,11 @@ public final class HttpExchange implements Peer {
     @Override
     public ScheduledExecutorService executor() {
         return connection.executor();
+    }
+
+    @Override
+    public long requestBytes() {
+        return body.length;
     }
 
     @Override
@@ -312,7 +329,13 @@ public final class HttpExchange implements Peer {
     private void sent(long bytes) {
         connection.release(bytes);
         long before = unsent.getAndAdd(-bytes);
-        if (before >= WRITABLE_BELOW_BYTES && before - bytes < WRITABLE_BELOW_BYTES && state == State.STREAMING) {
+        if (before >= WRITABLE_BELOW_BYTES && before - bytes < WRITABLE_BELOW_BYTES) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        if (state != State.ENDED && isWritable()) {
             onWritable.run();
         }
     }

@@ -84,6 +84,7 @@ public final class Ports implements AutoCloseable {
         this.connections = connections;
         this.tls = tls;
         this.loops = new MultiThreadIoEventLoopGroup(threads, factory, NioIoHandler.newFactory());
+
     }
 
     /**

@@ -1,0 +1,137 @@
+package dev.roster.server.protocol.port;
+
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of gRPC that gives way when {@linkplain Connections memory is short}, so that a client that merely asks too much at once gets a
+ * status and keeps its connection: it does not begin, a large request or answer is refused, a stream is not ready.
+ */
+final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+
+    /** Smaller messages of a call that has begun always pass. */
+    private static final int LARGE_BYTES = 64 * 1024;
+
+    private static final Status BUSY = Status.RESOURCE_EXHAUSTED.withDescription(Connections.BUSY);
+    private static final Status UNSENT = Status.RESOURCE_EXHAUSTED
+            .withDescription(
+                    "too many unread answers on this connection; the call was carried out, and its answer dropped");
+
+    private final Connection connection;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean waiting = new AtomicBoolean();
+
+    // Of the connection's thread.
+    private @Nullable Listener<Q> listener;
+    private boolean delivered;
+    private long requestBytes;
+
+    BoundedCall(ServerCall<Q, A> call) {
+        super(call);
+        this.connection = Connection.of(call);
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    Listener<Q> start(Metadata headers, ServerCallHandler<Q, A> handler) {
+        if (!connection.hasRoom()) {
+            close(BUSY, new Metadata());
+            return new Listener<>() {};
+        }
+        connection.delivers(0);
+        listener = handler.startCall(this, headers);
+        return new SimpleForwardingServerCallListener<>(listener) {
+            @Override
+            public void onMessage(Q message) {
+                if (!closed.get()) {
+                    delivered = true;
+                    connection.delivers(requestBytes);
+                    super.onMessage(message);
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!closed.get()) {
+                    connection.delivers(requestBytes);
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    /** Is told how much of the only request has come so far. */
+    void requestHas(long bytes) {
+        requestBytes = bytes;
+        if (bytes > LARGE_BYTES && !delivered && !connection.hasRoom()) {
+            close(BUSY, new Metadata());
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        if (!super.isReady()) {
+            return false;
+        }
+        boolean may = connection.mayPush();
+        if (!may && !waiting.getAndSet(true)) {
+            connection.pushLater(this::wake);
+        }
+        return may;
+    }
+
+    private void wake() {
+        waiting.set(false);
+        if (listener != null && !isCancelled() && isReady()) {
+            listener.onReady();
+        }
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {
+        if (!closed.get()) {
+            super.sendHeaders(headers);
+        }
+    }
+
+    @Override
+    public void sendMessage(A message) {
+        if (!connection.isOpen()) {
+            // It would take memory that nobody counts. Being cut, the call is about to be cancelled.
+            closed.set(true);
+        } else if (!connection.hasRoom() && isTooMuch(message)) {
+            close(UNSENT, new Metadata());
+        } else if (!closed.get()) {
+            super.sendMessage(message);
+        }
+    }
+
+    private boolean isTooMuch(A message) {
+        if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
+            return false;
+        }
+        try (InputStream answer = getMethodDescriptor().streamResponse(message)) {
+            return answer.available() > LARGE_BYTES && connection.isOverfullWith(answer.available());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (!closed.getAndSet(true)) {
+            super.close(status, trailers);
+        }
+    }
+}
