@@ -42,7 +42,7 @@ check_member_options() {
   check_options "$@"
   for argument in "$@"; do
     case $argument in
-      --server.port=* | --roster.data-dir=* | --roster.cluster.*)
+      --server.port=* | --roster.data-dir=* | --roster.cluster.* | --roster.protocol.port-offset=*)
         usage_error "cluster chooses ${argument%%=*} itself (ROSTER_DATA names the folder for data)"
         ;;
     esac
@@ -60,6 +60,7 @@ exec_member() {
     "--roster.cluster.members=$member_addresses" \
     "--roster.cluster.port=74$((number - 1))1" \
     "--roster.cluster.join-token-file=$data/join-token" \
+    "--roster.protocol.port-offset=$(((number - 1) * 10))" \
     "$@"
 }
 

@@ -258,7 +258,7 @@ class LauncherTest {
         var restarted = project.start("cluster", "restart", "2");
         restarted.awaitOutput("started with");
         assertThat(restarted.output()).contains("--server.port=7410", "--roster.data-dir=data/member-2",
-                "--roster.cluster.member=member-2", "--roster.cluster.port=7411");
+                "--roster.cluster.member=member-2", "--roster.cluster.port=7411", "--roster.protocol.port-offset=10");
         assertThat(project.run("cluster", "restart", "1").output()).contains("member-1 runs already");
     }
 
