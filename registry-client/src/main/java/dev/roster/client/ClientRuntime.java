@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -32,7 +33,9 @@ final class ClientRuntime {
     private final LastGood lastGood;
     private final AddressBook addresses;
     private final Requests requests;
-    private final WatchStream stream;
+    private final WatchStream<Subscriptions> stream;
+    private final BiFunction<Session, FollowedKeys, WatchStream<FollowedKeys>> newKeyStream;
+    private final Set<WatchStream<FollowedKeys>> keyStreams = ConcurrentHashMap.newKeySet();
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Set<InstanceKeeper> keepers = ConcurrentHashMap.newKeySet();
@@ -66,9 +69,17 @@ final class ClientRuntime {
         tokenKeeper = new TokenKeeper(
                 new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO), credentials,
                 clock, lastGood::reseal);
-        stream = new WatchStream(settings, credentials, transport, addresses, floor, scheduler,
-                new Dispatcher(listeners), lastGood,
+        Dispatcher dispatcher = new Dispatcher(listeners);
+        stream = new WatchStream<>(settings, credentials, transport, addresses, floor, scheduler,
+                dispatcher, changes -> new Subscriptions(dispatcher, lastGood, settings.configClient, changes),
                 () -> reporters.forEach(ConfigReporter::moved));
+        newKeyStream = (session, keys) -> new WatchStream<>(settings, session.credentials(), transport, addresses,
+                floor,
+                scheduler, new Dispatcher(Runnable::run), changes -> keys, () -> {});
+        addresses.onRecovery(() -> {
+            stream.retryNow();
+            keyStreams.forEach(WatchStream::retryNow);
+        });
     }
 
     AddressBook addresses() {
@@ -79,7 +90,7 @@ final class ClientRuntime {
         return requests;
     }
 
-    WatchStream stream() {
+    WatchStream<Subscriptions> stream() {
         return stream;
     }
 
@@ -129,6 +140,27 @@ final class ClientRuntime {
         return keeper;
     }
 
+    synchronized KeyWatch watch(Session session, FollowedKeys keys) {
+        if (closed) {
+            throw new IllegalStateException("the client is closed");
+        }
+        WatchStream<FollowedKeys> own = newKeyStream.apply(session, keys);
+        keyStreams.add(own);
+        own.grown();
+        return new KeyWatch() {
+            @Override
+            public WatchStatus status() {
+                return own.status();
+            }
+
+            @Override
+            public void close() {
+                keyStreams.remove(own);
+                own.close();
+            }
+        };
+    }
+
     void close() {
         if (closed) {
             return;
@@ -142,6 +174,7 @@ final class ClientRuntime {
         List.copyOf(reporters).forEach(ConfigReporter::close);
         List.copyOf(sessionKeepers).forEach(SessionKeeper::close);
         List.copyOf(keepers).forEach(InstanceKeeper::close);
+        keyStreams.forEach(WatchStream::close);
         stream.close();
         listeners.shutdown();
         if (ownScheduler) {

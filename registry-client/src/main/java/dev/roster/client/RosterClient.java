@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A client of Roster. One per process is enough: it is safe for use by several threads, and everything it follows shares one
- * stream. Calls block; they go to one address as long as that works, and to others when it does not.
+ * A client of Roster. One per process is enough: it is safe for use by several threads, and all services and items that it follows
+ * share one stream. Calls block; they go to one address as long as that works, and to others when it does not.
  *
  * <p>{@link #inNamespace}, {@link #as}, {@link #withConsistency} and {@link #retryingFor} give the same client with another setting; they share
  * connections and stream, cost nothing, and need not be closed.
@@ -47,7 +47,7 @@ public final class RosterClient implements AutoCloseable {
                 session.consistency(), session.retryFor()), false, ownCredentials);
     }
 
-    /** Returns this client for another caller. What it is asked for is asked in that name; it cannot follow anything. */
+    /** Returns this client for another caller. What it is asked for is asked in that name; it can follow only keys. */
     public RosterClient as(Supplier<Credentials> credentials) {
         return new RosterClient(runtime, new Session(session.requests(), credentials, session.namespace(),
                 session.consistency(), session.retryFor()), false, false);
@@ -111,6 +111,11 @@ public final class RosterClient implements AutoCloseable {
     /** Returns the configuration of the namespace. */
     public ConfigOperations configs() {
         return new HttpConfigs(session);
+    }
+
+    /** Returns the keys of the namespace. */
+    public KeyOperations keys() {
+        return new HttpKeys(session, runtime);
     }
 
     /** Returns users and tokens. */
@@ -192,15 +197,15 @@ public final class RosterClient implements AutoCloseable {
         }
     }
 
-    private record Watches(WatchStream stream, String namespace) implements WatchOperations {
+    private record Watches(WatchStream<Subscriptions> stream, String namespace) implements WatchOperations {
         @Override
         public Watched<ServiceInstances> service(String name, Consumer<? super ServiceInstances> listener) {
-            return stream.subscriptions().service(namespace, name, listener);
+            return stream.followed().service(namespace, name, listener);
         }
 
         @Override
         public Watched<ConfigState> config(String name, Consumer<? super ConfigState> listener) {
-            return stream.subscriptions().config(namespace, name, listener);
+            return stream.followed().config(namespace, name, listener);
         }
 
         @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * What is followed, its state, and the revision up to which the state is known. The stream's thread feeds it; any thread may
  * subscribe. One lock guards it; nothing foreign is called under the lock.
  */
-final class Subscriptions {
+final class Subscriptions implements Followed {
     private final Dispatcher dispatcher;
     private final LastGood lastGood;
     private final Listener listener;
@@ -48,14 +48,6 @@ final class Subscriptions {
 
         void shrunk();
     }
-
-    /**
-     * What to ask the server for.
-     *
-     * @param request the request
-     * @param version of the set of what is followed
-     */
-    record Wanted(WatchRequest request, long version) {}
 
     Subscriptions(Dispatcher dispatcher, LastGood lastGood, @Nullable ConfigClient client, Listener listener) {
         this.dispatcher = dispatcher;
@@ -104,8 +96,8 @@ final class Subscriptions {
         return new Handle<>(targets, target, consumer);
     }
 
-    /** Returns what to ask the server for; empty while nothing is followed. */
-    Optional<Wanted> wanted() {
+    @Override
+    public Optional<Wanted> wanted() {
         lock.lock();
         try {
             if (services.isEmpty() && configs.isEmpty()) {
@@ -121,8 +113,8 @@ final class Subscriptions {
         }
     }
 
-    /** Returns the version of the set of what is followed, which changes with it. */
-    long version() {
+    @Override
+    public long version() {
         lock.lock();
         try {
             return version;
@@ -131,7 +123,8 @@ final class Subscriptions {
         }
     }
 
-    long revision() {
+    @Override
+    public long revision() {
         lock.lock();
         try {
             return revision;
@@ -140,7 +133,8 @@ final class Subscriptions {
         }
     }
 
-    void apply(WatchSnapshot snapshot) {
+    @Override
+    public void apply(WatchSnapshot snapshot) {
         update(snapshot.revision(), () -> {
             for (ServiceInstances service : snapshot.services()) {
                 put(services, new WatchKey(Kind.SERVICE, service.namespace(), service.service()), service);
@@ -151,7 +145,8 @@ final class Subscriptions {
         });
     }
 
-    void apply(WatchChange change) {
+    @Override
+    public void apply(WatchChange change) {
         update(change.revision(), () -> {
             Map<WatchKey, Map<String, Instance>> touched = new LinkedHashMap<>();
             for (WatchChange.InstanceChange instance : change.instances()) {
@@ -193,8 +188,8 @@ final class Subscriptions {
         return target != null && target.synced();
     }
 
-    /** Notes that everything up to a revision has been told. */
-    void progress(long to) {
+    @Override
+    public void progress(long to) {
         update(to, () -> {});
     }
 
@@ -210,8 +205,9 @@ final class Subscriptions {
         }
     }
 
-    /** Gives the revision up: the next request asks for a snapshot. The states stay, to be compared with it. */
-    void forgetRevision() {
+    /** The states stay, to be compared with the snapshot. */
+    @Override
+    public void forgetRevision() {
         lock.lock();
         try {
             revision = 0;
@@ -222,8 +218,8 @@ final class Subscriptions {
         }
     }
 
-    /** Notes that the server refuses the stream. */
-    void rejected(RosterRejectedException reason) {
+    @Override
+    public void rejected(RosterRejectedException reason) {
         lock.lock();
         try {
             rejection = reason;

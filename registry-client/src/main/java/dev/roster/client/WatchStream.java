@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,12 +28,14 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /**
- * Keeps one stream open for all {@link Subscriptions}. Its thread connects, reads, and connects again: to another address
+ * Keeps one stream open for all that is {@link Followed}. Its thread connects, reads, and connects again: to another address
  * after a failure, at once when the set of what is followed has changed. It asks only for what came after the revision known
  * so far when every target is known at that revision, and for a snapshot otherwise. A stream on which nothing is heard for a
  * while is given up.
+ *
+ * @param <F> what is followed
  */
-final class WatchStream implements Subscriptions.Listener {
+final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
 
     /** Those who subscribe often do so several times in a row: one stream then serves them all. */
@@ -53,7 +56,7 @@ final class WatchStream implements Subscriptions.Listener {
     private final InstantSource clock;
     private final ScheduledExecutorService scheduler;
     private final Dispatcher dispatcher;
-    private final Subscriptions subscriptions;
+    private final F followed;
     private final Acknowledgements acknowledgements;
     private final boolean named;
     private final Backoff backoff;
@@ -77,7 +80,7 @@ final class WatchStream implements Subscriptions.Listener {
 
     WatchStream(RosterClientBuilder settings, Supplier<Credentials> credentials, Transport transport,
             AddressBook addresses, RevisionFloor floor, ScheduledExecutorService scheduler, Dispatcher dispatcher,
-            LastGood lastGood, Runnable onConnection) {
+            Function<Subscriptions.Listener, F> followed, Runnable onConnection) {
         this.transport = transport;
         this.addresses = addresses;
         this.floor = floor;
@@ -86,7 +89,7 @@ final class WatchStream implements Subscriptions.Listener {
         this.silence = settings.silence;
         this.scheduler = scheduler;
         this.dispatcher = dispatcher;
-        this.subscriptions = new Subscriptions(dispatcher, lastGood, settings.configClient, this);
+        this.followed = followed.apply(this);
         this.acknowledgements = new Acknowledgements(transport, credentials, scheduler);
         this.named = settings.subscriber != null;
         this.subscriber = Objects.requireNonNullElse(settings.subscriber, UUID.randomUUID().toString());
@@ -96,15 +99,14 @@ final class WatchStream implements Subscriptions.Listener {
         this.onConnection = onConnection;
         this.thread = new Thread(this::run, "roster-watch");
         this.thread.setDaemon(true);
-        addresses.onRecovery(this::retryNow);
     }
 
-    Subscriptions subscriptions() {
-        return subscriptions;
+    F followed() {
+        return followed;
     }
 
     WatchStatus status() {
-        return health.status(subscriptions.revision());
+        return health.status(followed.revision());
     }
 
     void suggestSubscriber(String name) {
@@ -158,7 +160,9 @@ final class WatchStream implements Subscriptions.Listener {
             lock.unlock();
         }
         hangUp();
-        thread.interrupt();
+        if (!thread.equals(Thread.currentThread())) {
+            thread.interrupt();
+        }
     }
 
     private void run() {
@@ -175,7 +179,7 @@ final class WatchStream implements Subscriptions.Listener {
     // The edge of the thread: an answer that nobody foresaw must not end the following for good.
     private void followOnce() throws InterruptedException {
         try {
-            Optional<Subscriptions.Wanted> wanted = subscriptions.wanted();
+            Optional<Followed.Wanted> wanted = followed.wanted();
             if (wanted.isPresent()) {
                 streamVersion = wanted.get().version();
                 streamSubscriber = subscriber;
@@ -186,7 +190,7 @@ final class WatchStream implements Subscriptions.Listener {
                 return;
             }
             LOG.error("The stream of changes failed and is begun anew", e);
-            subscriptions.forgetRevision();
+            followed.forgetRevision();
             pause();
         }
     }
@@ -194,12 +198,12 @@ final class WatchStream implements Subscriptions.Listener {
     private void awaitTargets() throws InterruptedException {
         lock.lock();
         try {
-            while (!closed && subscriptions.wanted().isEmpty()) {
+            while (!closed && followed.wanted().isEmpty()) {
                 health.idle();
                 wake.await();
             }
             retryNow = false;
-            long left = streamVersion == subscriptions.version() ? 0 : SETTLE.toNanos();
+            long left = streamVersion == followed.version() ? 0 : SETTLE.toNanos();
             while (!closed && left > 0) {
                 left = wake.awaitNanos(left);
             }
@@ -230,7 +234,11 @@ final class WatchStream implements Subscriptions.Listener {
         }
     }
 
+    /** A stream of keys has no name: it acknowledges nothing, and would be taken for the successor of the one that does. */
     private WatchRequest named(WatchRequest request) {
+        if (request.keys() != null) {
+            return request;
+        }
         return new WatchRequest(request.services(), request.configs(), request.since(), request.client(),
                 streamSubscriber);
     }
@@ -240,7 +248,7 @@ final class WatchStream implements Subscriptions.Listener {
         boolean told = false;
         try (stream) {
             reopenIfOutdated();
-            for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
+            for (Optional<Event> event = stream.next(); event.isPresent() && !closed; event = stream.next()) {
                 if (!told) {
                     if (revisionOf(event.get()) < atLeast) {
                         stream.hangUp();
@@ -257,7 +265,7 @@ final class WatchStream implements Subscriptions.Listener {
         } catch (IOException e) {
             broken(stream, String.valueOf(e.getMessage()), stream.wasSilent() || !told, false);
         } catch (JacksonException e) {
-            subscriptions.forgetRevision();
+            followed.forgetRevision();
             broken(stream, "an event cannot be read: " + e.getOriginalMessage(), false, false);
         } finally {
             connection = null;
@@ -286,7 +294,7 @@ final class WatchStream implements Subscriptions.Listener {
 
     /** Tells whether the stream was hung up on purpose. */
     private boolean isOutdated() {
-        return closed || streamVersion != subscriptions.version() || !streamSubscriber.equals(subscriber);
+        return closed || streamVersion != followed.version() || !streamSubscriber.equals(subscriber);
     }
 
     private static long revisionOf(Event event) {
@@ -299,17 +307,17 @@ final class WatchStream implements Subscriptions.Listener {
         switch (event.type()) {
             case "snapshot" -> {
                 WatchSnapshot snapshot = Json.read(event.data(), WatchSnapshot.class);
-                subscriptions.apply(snapshot);
                 floor.observe(snapshot.revision());
+                followed.apply(snapshot);
                 if (!snapshot.services().isEmpty()) {
                     acknowledgeAfterListeners(snapshot.revision());
                 }
             }
             case "change" -> {
                 WatchChange change = Json.read(event.data(), WatchChange.class);
-                if (change.revision() > subscriptions.revision()) {
-                    subscriptions.apply(change);
+                if (change.revision() > followed.revision()) {
                     floor.observe(change.revision());
+                    followed.apply(change);
                 }
                 // Whoever waits for acknowledgements waits for services: of configuration alone they would be a herd.
                 if (!change.services().isEmpty() || !change.instances().isEmpty()) {
@@ -318,8 +326,8 @@ final class WatchStream implements Subscriptions.Listener {
             }
             case "progress" -> {
                 long revision = Json.read(event.data(), WatchProgress.class).revision();
-                if (revision > subscriptions.revision()) {
-                    subscriptions.progress(revision);
+                if (revision > followed.revision()) {
+                    followed.progress(revision);
                     floor.observe(revision);
                 }
                 acknowledgements.tellWhatIsTaken();
@@ -341,7 +349,7 @@ final class WatchStream implements Subscriptions.Listener {
             lastAddress = address;
             onConnection.run();
         }
-        health.connected(address, subscriptions.revision());
+        health.connected(address, followed.revision());
     }
 
     private void refused(URI address, RosterRejectedException reason) throws InterruptedException {
@@ -349,12 +357,12 @@ final class WatchStream implements Subscriptions.Listener {
         floor.notBehind(address);
         if (reason.is("revision-compacted")) {
             LOG.info("The changes since revision {} are no longer kept: comparing with a snapshot",
-                    subscriptions.revision());
-            subscriptions.forgetRevision();
+                    followed.revision());
+            followed.forgetRevision();
             return;
         }
         health.disconnected(reason);
-        subscriptions.rejected(reason);
+        followed.rejected(reason);
         pause();
     }
 
@@ -362,7 +370,7 @@ final class WatchStream implements Subscriptions.Listener {
         if (!reason.behind()) {
             floor.notBehind(address);
         } else if (floor.behind(address)) {
-            subscriptions.forgetRevision();
+            followed.forgetRevision();
         }
         if (reason.addressAtFault()) {
             addresses.failed(address);
@@ -386,7 +394,7 @@ final class WatchStream implements Subscriptions.Listener {
     }
 
     // A heartbeat, say, has got through: the server is back.
-    private void retryNow() {
+    void retryNow() {
         lock.lock();
         try {
             retryNow = true;

@@ -1,0 +1,40 @@
+package dev.roster.client;
+
+import dev.roster.api.watch.WatchChange;
+import dev.roster.api.watch.WatchRequest;
+import dev.roster.api.watch.WatchSnapshot;
+import java.util.Optional;
+
+/** What a {@link WatchStream} asks for, and tells of what it hears. Any thread may ask for version and revision. */
+interface Followed {
+
+    /**
+     * What to ask the server for.
+     *
+     * @param request the request
+     * @param version of the set of what is followed
+     */
+    record Wanted(WatchRequest request, long version) {}
+
+    /** Returns what to ask the server for; empty while nothing is followed. */
+    Optional<Wanted> wanted();
+
+    /** Returns the version of the set of what is followed, which changes with it. */
+    long version();
+
+    /** Returns the revision up to which everything is known, 0 if nothing is. */
+    long revision();
+
+    void apply(WatchSnapshot snapshot);
+
+    void apply(WatchChange change);
+
+    /** Notes that everything up to a revision has been told. */
+    void progress(long to);
+
+    /** Gives the revision up: the next request asks for a snapshot. */
+    void forgetRevision();
+
+    /** Notes that the server refuses the stream. */
+    void rejected(RosterRejectedException reason);
+}
