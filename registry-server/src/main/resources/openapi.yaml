@@ -30,6 +30,7 @@ tags:
   - {name: watch, description: One stream of all changes}
   - {name: access, description: 'Users, groups, applications, tokens, and who may do what'}
   - {name: coordination, description: 'Sessions, and locks, elections, semaphores and barriers by them; counters and queues'}
+  - {name: keys, description: 'Keys with values, the same that clients of etcd see'}
   - {name: cluster, description: The members}
 
 paths:
@@ -38,7 +39,7 @@ paths:
       operationId: listNamespaces
       tags: [registry, configuration]
       summary: All namespaces
-      description: Those that hold an instance or an item, and `default`. Role reader.
+      description: Those that hold an instance, an item or a key, and `default`. Role reader.
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -3269,11 +3270,418 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/key-trees:
+    get:
+      operationId: listKeyTrees
+      tags: [keys]
+      summary: The trees of keys
+      description: |
+        Each kind of client has a tree of its own. Counts what the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: All trees
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyTrees'}
+              example: {revision: 42, trees: [{name: keys, writable: true, count: 263, leased: 5}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/keys:
+    get:
+      operationId: listKeys
+      tags: [keys]
+      summary: Keys by prefix, or as directories
+      description: |
+        Leaves out what the caller may not read. A page of large values ends before its limit; only the last one has no `nextCursor`.
+        Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPrefix'
+        - $ref: '#/components/parameters/tree'
+        - {name: delimiter, in: query, description: 'Gathers keys with a further slash after the prefix in directories', schema: {type: string, enum: [/]}}
+        - {name: sort, in: query, description: 'What keys are sorted by; unless by key, directories come first', schema: {type: string, enum: [key, created, modified], default: key}}
+        - {name: order, in: query, description: 'The direction', schema: {type: string, enum: [ascending, descending], default: ascending}}
+        - {name: contains, in: query, description: 'Only keys whose name or value has this text', schema: {type: string}}
+        - {name: leased, in: query, description: 'Only keys with a lease', schema: {type: boolean, default: false}}
+        - {name: changedAfter, in: query, description: 'Only keys that were written after this revision', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: count, in: query, description: 'Whether to count all keys with the prefix', schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/valueBytes'
+        - $ref: '#/components/parameters/keyRevision'
+        - $ref: '#/components/parameters/limit'
+        - {name: cursor, in: query, description: 'The `nextCursor` of the page before; opaque', schema: {type: string}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyListing'}
+              example: {revision: 42, items: [{key: features/search, value: 'on', size: 2, version: 1, createRevision: 42, modRevision: 42}], directories: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteKeys
+      tags: [keys]
+      summary: Delete all keys with a prefix
+      description: |
+        At one revision. Role application, on the whole prefix.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPrefix'
+        - {name: all, in: query, description: 'In place of a prefix: all keys', schema: {type: boolean, default: false}}
+        - {name: unchangedSince, in: query, description: 'Only if none of the keys was written after this revision', schema: {type: integer, format: int64, minimum: 0}}
+      responses:
+        '200':
+          description: They are gone
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeysDeleted'}
+              example: {revision: 43, deleted: 14}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/KeyMismatch'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/keys/{path}:
+    get:
+      operationId: getKey
+      tags: [keys]
+      summary: A key with its value
+      description: |
+        Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPath'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/tree'
+        - {name: raw, in: query, description: 'Whether the answer is the whole value and nothing else', schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/valueBytes'
+        - $ref: '#/components/parameters/keyRevision'
+        - $ref: '#/components/parameters/keyIfNoneMatch'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The key
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, ETag: {$ref: '#/components/headers/KeyTag'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyEntry'}
+              example: {key: features/search, value: 'on', size: 2, version: 1, createRevision: 42, modRevision: 42}
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        '304': {$ref: '#/components/responses/KeyNotModified'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putKey
+      tags: [keys]
+      summary: Set a key
+      description: |
+        Without `ttl` or `lease` the key has no lease afterwards. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPath'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/keyTtl'
+        - {name: lease, in: query, description: 'In place of `ttl`: a lease that was granted, or `keep` for the one that the key has', schema: {type: string}, example: keep}
+        - $ref: '#/components/parameters/keyIfMatch'
+        - $ref: '#/components/parameters/ifValue'
+        - $ref: '#/components/parameters/keyIfNoneMatch'
+      requestBody:
+        required: true
+        description: The value, whatever media type the request names
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: It was replaced
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, ETag: {$ref: '#/components/headers/KeyTag'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyWritten'}
+              example: {key: features/search, revision: 43, version: 2}
+        '201':
+          description: It is new
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, ETag: {$ref: '#/components/headers/KeyTag'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyWritten'}
+              example: {key: features/search, revision: 42, version: 1}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/KeyMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: appendKey
+      tags: [keys]
+      summary: Make the next key of a directory
+      description: |
+        The new key is the given one, a slash unless it ends with one, and 20 digits. It sorts after all that were made there in
+        this way. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPath'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/keyTtl'
+      requestBody:
+        required: true
+        description: The value, whatever media type the request names
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '201':
+          description: The new key
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, ETag: {$ref: '#/components/headers/KeyTag'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyWritten'}
+              example: {key: jobs/00000000000000000042, revision: 42, version: 1}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteKey
+      tags: [keys]
+      summary: Delete a key
+      description: |
+        Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/keyPath'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/keyIfMatch'
+        - $ref: '#/components/parameters/ifValue'
+      responses:
+        '204':
+          description: It is gone
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '412': {$ref: '#/components/responses/KeyMismatch'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/key-history:
+    get:
+      operationId: listKeyHistory
+      tags: [keys]
+      summary: What happened to a key
+      description: |
+        Newest first, with deletions, as far as the history is kept. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: key, in: query, description: 'The key', schema: {type: string}, required: true, example: features/search}
+        - $ref: '#/components/parameters/tree'
+        - $ref: '#/components/parameters/valueBytes'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyChangePage'}
+              example: {revision: 43, items: [{namespace: default, key: features/search, revision: 43}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/key-transactions:
+    post:
+      operationId: transactKeys
+      tags: [keys]
+      summary: Compare, read and change several keys at one revision
+      description: |
+        Conditions that do not hold are no failure: the answer says which operations were carried out. Role reader for what is
+        compared or read, and application for what either branch would change.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/KeyTransactionRequest'}
+            example:
+              when: [{key: schema/version, value: '6'}]
+              then: [{action: put, key: schema/version, value: '7'}]
+              otherwise: [{action: get, key: schema/version}]
+      responses:
+        '200':
+          description: What came of it
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyTransactionResult'}
+              example: {revision: 43, succeeded: true, results: [{count: 1, items: []}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/key-leases:
+    post:
+      operationId: grantKeyLease
+      tags: [keys]
+      summary: Make a lease that several keys can share
+      description: |
+        Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: ttl, in: query, description: 'Whole seconds, as a number or in ISO 8601', schema: {type: string}, required: true, example: PT30S}
+      responses:
+        '201':
+          description: The lease
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyLease'}
+              example: {id: 694d7a1c0b3e5f21, ttl: PT30S, remaining: PT30S}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/key-leases/{lease}:
+    get:
+      operationId: getKeyLease
+      tags: [keys]
+      summary: How long a lease lasts
+      description: |
+        The leader is asked. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/lease'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The lease
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyLease'}
+              example: {id: 694d7a1c0b3e5f21, ttl: PT30S, remaining: PT12S}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: revokeKeyLease
+      tags: [keys]
+      summary: End a lease and delete its keys
+      description: |
+        Role application, on all its keys.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/lease'
+      responses:
+        '204':
+          description: It has ended
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/key-leases/{lease}/renewal:
+    post:
+      operationId: renewKeyLease
+      tags: [keys]
+      summary: Give a lease its whole time again
+      description: |
+        Changes no key and wakes no watch. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/lease'
+      responses:
+        '200':
+          description: The lease
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyLease'}
+              example: {id: 694d7a1c0b3e5f21, ttl: PT30S, remaining: PT30S}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/KeyNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/watch:
     post:
       operationId: watch
       tags: [watch]
-      summary: Follow services and configuration by one stream
+      summary: Follow services, configuration and keys by one stream
       description: |
         Server-sent events, each with its revision as `id` and one line of JSON as `data`. First, unless `since` is given, a
         `snapshot` (WatchSnapshot); then a `change` (WatchChange) for each revision that touched what is watched, in order
@@ -3306,7 +3714,7 @@ paths:
               example: |
                 id: 42
                 event: snapshot
-                data: {"revision":42,"services":[],"configs":[{"namespace":"default","name":"orders"}]}
+                data: {"revision":42,"services":[],"configs":[{"namespace":"default","name":"orders"}],"keys":[]}
 
                 id: 50
                 event: progress
@@ -5677,6 +6085,70 @@ components:
       description: 'A label that it has, name=value; several times for several, 20 at most'
       schema: {type: array, maxItems: 20, items: {type: string}}
       example: [zone=eu-1a]
+    keyPath:
+      name: path
+      in: path
+      required: true
+      description: 'The key, with its slashes not encoded; or `-`, and the key in the parameter `key`, which carries any'
+      schema: {type: string}
+      example: '-'
+    key:
+      name: key
+      in: query
+      description: 'The key, if the path is `-`. Here and in JSON `\xNN` stands for a byte'
+      schema: {type: string}
+      example: '/features/search'
+    keyPrefix:
+      name: prefix
+      in: query
+      description: 'What the keys begin with, spelled as a key is'
+      schema: {type: string}
+      example: '/features/'
+    tree:
+      name: tree
+      in: query
+      description: 'Whose keys; `keys` are those of this API and of etcd v3'
+      schema: {type: string, enum: [keys, etcd-v2], default: keys}
+    keyRevision:
+      name: revision
+      in: query
+      description: 'Shows what was there at this revision'
+      schema: {type: integer, format: int64, minimum: 0}
+    valueBytes:
+      name: valueBytes
+      in: query
+      description: 'Most bytes of each value that are sent'
+      schema: {type: integer, minimum: 0}
+    keyTtl:
+      name: ttl
+      in: query
+      description: 'Gives the key a lease of its own, of whole seconds, as a number or in ISO 8601'
+      schema: {type: string}
+      example: 'PT30S'
+    ifValue:
+      name: ifValue
+      in: query
+      description: 'Only if the key has this text'
+      schema: {type: string}
+    keyIfMatch:
+      name: If-Match
+      in: header
+      description: 'Only if the key has one of these entity tags; `*` if it exists'
+      schema: {type: string}
+      example: '"42"'
+    keyIfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: 'Only if the key has none of these entity tags; `*` if it does not exist'
+      schema: {type: string}
+      example: '*'
+    lease:
+      name: lease
+      in: path
+      required: true
+      description: 'The id of a lease'
+      schema: {type: string, pattern: '^[0-9a-fA-F]{1,16}$'}
+      example: '694d7a1c0b3e5f21'
     coordinationReason:
       name: reason
       in: query
@@ -5923,6 +6395,10 @@ components:
       description: The version of the item in quotes
       required: true
       schema: {type: string, pattern: '^"[1-9][0-9]{0,17}"$'}
+    KeyTag:
+      description: The `modRevision` of the key in quotes
+      required: true
+      schema: {type: string}
     Retry-After:
       description: When to try again, in seconds
       schema: {type: integer, minimum: 1}
@@ -6007,6 +6483,15 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClaimConflict:
       description: '`already-held`: others hold it; `limit-mismatch`: there are not as many permits; or `conflict`. Nothing was changed'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    KeyNotModified:
+      description: The caller has this value already
+      headers: {ETag: {$ref: '#/components/headers/KeyTag'}}
+    KeyNotFound:
+      description: '`key-not-found`: there is none; or `lease-not-found`: it has ended, or is not of these keys'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    KeyMismatch:
+      description: '`key-mismatch`: a condition does not hold, and nothing was changed. `ETag` is that of the key, if it exists'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     WatchNotFound:
       description: '`watch-not-found`: the stream has ended, or is of another caller'
@@ -6316,6 +6801,8 @@ components:
         items: {type: integer, format: int32, minimum: 1, description: Most items of configuration}
         streams: {type: integer, format: int32, minimum: 1, description: 'Most streams that follow something in it, at each member'}
         requests: {type: integer, format: int32, minimum: 1, description: 'Most requests for something in it that are worked on at the same time, at each member'}
+        keys: {type: integer, format: int32, minimum: 1, description: Most keys of all its trees together}
+        keyBytes: {type: integer, format: int64, minimum: 1, description: Most bytes of these keys and their values}
     AccessReport:
       type: object
       required: [namespace, role, holders, more]
@@ -7642,16 +8129,150 @@ components:
         items: {type: array, maxItems: 21, items: {$ref: '#/components/schemas/GrayRelease'}}
         nextCursor: {type: string}
 
+    KeyEntry:
+      type: object
+      required: [key, size, version, createRevision, modRevision]
+      properties:
+        key: {type: string, description: 'UTF-8, in which `\xNN` stands for a byte'}
+        value: {type: string, description: 'The value, if it is text'}
+        valueBase64: {type: string, description: 'The value, if it is not'}
+        size: {type: integer, format: int32, description: 'Bytes of the whole value'}
+        version: {type: integer, format: int64, description: 'How often it was written since it was created'}
+        createRevision: {type: integer, format: int64}
+        modRevision: {type: integer, format: int64, description: 'The revision that wrote it last'}
+        lease: {type: string}
+        ttl: {type: string, format: duration, description: 'What the lease was granted for; told where the key is read or listed'}
+    KeyDirectory:
+      type: object
+      required: [prefix, count, modRevision]
+      properties:
+        prefix: {type: string}
+        count: {type: integer, format: int64, description: 'Keys at any depth'}
+        modRevision: {type: integer, format: int64, description: 'The last revision that wrote one of them'}
+    KeyListing:
+      type: object
+      required: [revision, items, directories]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/KeyEntry'}}
+        directories: {type: array, items: {$ref: '#/components/schemas/KeyDirectory'}}
+        count: {type: integer, format: int64, description: 'If asked for: all keys with the prefix that the caller may read, whatever the filters'}
+        nextCursor: {type: string, description: 'Absent on the last page'}
+    KeyTrees:
+      type: object
+      required: [revision, trees]
+      properties:
+        revision: {type: integer, format: int64}
+        trees: {type: array, items: {$ref: '#/components/schemas/KeyTreeSummary'}}
+    KeyTreeSummary:
+      type: object
+      required: [name, writable, count, leased]
+      properties:
+        name: {type: string}
+        writable: {type: boolean, description: 'Whether this API changes it'}
+        count: {type: integer, format: int64}
+        leased: {type: integer, format: int64, description: 'Keys with a lease'}
+    KeyChange:
+      type: object
+      required: [namespace, key, revision]
+      properties:
+        namespace: {type: string}
+        key: {type: string}
+        revision: {type: integer, format: int64}
+        entry: {$ref: '#/components/schemas/KeyEntry', description: 'Absent if the key was deleted'}
+    KeyChangePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/KeyChange'}}
+        nextCursor: {type: string, description: 'Absent on the last page'}
+    KeyWritten:
+      type: object
+      required: [key, revision, version]
+      properties:
+        key: {type: string}
+        revision: {type: integer, format: int64}
+        version: {type: integer, format: int64}
+        lease: {type: string}
+    KeysDeleted:
+      type: object
+      required: [revision, deleted]
+      properties:
+        revision: {type: integer, format: int64}
+        deleted: {type: integer, format: int64}
+    KeyLease:
+      type: object
+      required: [id, ttl, remaining]
+      properties:
+        id: {type: string}
+        ttl: {type: string, format: duration}
+        remaining: {type: string, format: duration}
+    KeyTransactionRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        when: {type: array, items: {$ref: '#/components/schemas/KeyCondition'}}
+        then: {type: array, items: {$ref: '#/components/schemas/KeyOperation'}, description: 'Done if all conditions hold'}
+        otherwise: {type: array, items: {$ref: '#/components/schemas/KeyOperation'}}
+    KeyCondition:
+      type: object
+      description: 'Compares one thing. The numbers of a key that does not exist are 0, and no comparison of its value holds'
+      properties:
+        key: {type: string, description: 'Needed'}
+        is: {$ref: '#/components/schemas/KeyRelation'}
+        value: {type: string}
+        valueBase64: {type: string}
+        version: {type: integer, format: int64}
+        createRevision: {type: integer, format: int64}
+        modRevision: {type: integer, format: int64}
+    KeyRelation: {type: string, enum: [equal, unequal, less, greater], default: equal}
+    KeyOperation:
+      type: object
+      properties:
+        action: {$ref: '#/components/schemas/KeyAction', description: 'Needed'}
+        key: {type: string}
+        prefix: {type: string, description: 'In place of `key`, to get or delete; not empty to delete'}
+        value: {type: string}
+        valueBase64: {type: string}
+        lease: {type: string}
+    KeyAction: {type: string, enum: [get, put, delete]}
+    KeyTransactionResult:
+      type: object
+      required: [revision, succeeded, results]
+      properties:
+        revision: {type: integer, format: int64}
+        succeeded: {type: boolean, description: 'Whether all conditions held'}
+        results: {type: array, items: {$ref: '#/components/schemas/KeyOperationResult'}}
+    KeyOperationResult:
+      type: object
+      required: [count, items]
+      properties:
+        count: {type: integer, format: int64, description: 'Keys that it read, put or deleted'}
+        items: {type: array, items: {$ref: '#/components/schemas/KeyEntry'}, description: 'Keys that it read'}
+    KeyTarget:
+      type: object
+      properties:
+        namespace: {type: string, description: '`default` unless given'}
+        key: {type: string}
+        prefix: {type: string, description: 'In place of `key`; empty for all keys'}
+    KeyState:
+      type: object
+      required: [target, items]
+      properties:
+        target: {$ref: '#/components/schemas/KeyTarget'}
+        items: {type: array, items: {$ref: '#/components/schemas/KeyEntry'}}
     WatchRequest:
       type: object
       additionalProperties: false
-      description: At least one service or item
+      description: At least one service, item or key
       properties:
         services: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/WatchTarget'}}
         configs: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/WatchTarget'}}
         since: {type: integer, format: int64, minimum: 0, description: The last revision that the caller has seen}
         client: {$ref: '#/components/schemas/ConfigClient', description: 'Who asks, the same each time; without it no gray release chooses the caller'}
         subscriber: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$', description: 'What the reader calls itself, if it acknowledges; of two streams of the same name and caller the newer one counts'}
+        keys: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/KeyTarget'}}
     AcknowledgementRequest:
       type: object
       additionalProperties: false
@@ -7665,19 +8286,21 @@ components:
         name: {type: string, description: Needed}
     WatchSnapshot:
       type: object
-      required: [revision, services, configs]
+      required: [revision, services, configs, keys]
       properties:
         revision: {type: integer, format: int64}
         services: {type: array, items: {$ref: '#/components/schemas/ServiceInstances'}}
         configs: {type: array, items: {$ref: '#/components/schemas/ConfigState'}}
+        keys: {type: array, items: {$ref: '#/components/schemas/KeyState'}}
     WatchChange:
       type: object
-      required: [revision, services, instances, configs]
+      required: [revision, services, instances, configs, keys]
       properties:
         revision: {type: integer, format: int64}
         services: {type: array, items: {$ref: '#/components/schemas/ServiceChange'}}
         instances: {type: array, items: {$ref: '#/components/schemas/InstanceChange'}}
         configs: {type: array, items: {$ref: '#/components/schemas/ConfigState'}}
+        keys: {type: array, items: {$ref: '#/components/schemas/KeyChange'}}
     ServiceChange:
       type: object
       required: [namespace, service]
@@ -8064,6 +8687,8 @@ components:
             - claim-not-found
             - semaphore-not-found
             - barrier-not-found
+            - key-not-found
+            - lease-not-found
             - member-not-found
             - method-not-allowed
             - not-acceptable
@@ -8079,6 +8704,7 @@ components:
             - review-required
             - revision-compacted
             - version-mismatch
+            - key-mismatch
             - body-too-large
             - uri-too-long
             - unsupported-media-type

@@ -12,6 +12,7 @@ import dev.roster.api.kv.KeyTransactionRequest;
 import dev.roster.api.kv.KeyTransactionResult;
 import dev.roster.api.kv.KeyWritten;
 import dev.roster.api.kv.KeysDeleted;
+import dev.roster.client.KeyOperations.Sort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -89,6 +90,13 @@ record HttpKeys(Session session, ClientRuntime runtime) implements KeyOperations
             List<KeyOperation> otherwise) {
         return session.ask(Call.unrepeatable("POST", session.inNamespace().literal("/key-transactions"),
                 new KeyTransactionRequest(when, then, otherwise)), KeyTransactionResult.class);
+    }
+
+    @Override
+    public KeyLease grantLease(Duration ttl) {
+        return session.ask(
+                Call.unrepeatable("POST", session.inNamespace().literal("/key-leases").query("ttl", ttl), null),
+                KeyLease.class);
     }
 
     @Override

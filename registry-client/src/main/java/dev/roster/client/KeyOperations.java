@@ -105,6 +105,9 @@ public interface KeyOperations {
     /** Carries out the first operations if all conditions hold, and else the others, at one revision. */
     KeyTransactionResult transact(List<KeyCondition> when, List<KeyOperation> then, List<KeyOperation> otherwise);
 
+    /** Makes a lease of whole seconds that several keys can share. */
+    KeyLease grantLease(Duration ttl);
+
     /** Returns a lease, empty if it has ended. */
     Optional<KeyLease> findLease(String id);
 

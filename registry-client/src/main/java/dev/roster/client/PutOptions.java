@@ -22,12 +22,12 @@ public final class PutOptions {
         return NONE;
     }
 
-    /** Gives the key a new lease of whole seconds, which the answer names. */
+    /** Gives the key a lease of its own, of whole seconds, which the answer names. */
     public PutOptions withTtl(Duration time) {
         return new PutOptions(time, null, modRevision);
     }
 
-    /** Attaches the key to a lease that exists. */
+    /** Attaches the key to a lease that was {@linkplain KeyOperations#grantLease granted}. */
     public PutOptions withLease(String id) {
         return new PutOptions(null, id, modRevision);
     }

@@ -34,7 +34,7 @@ class WatchConfiguration {
     @Bean
     WatchLimits watchLimits(RosterProperties properties) {
         RosterProperties.Watch watch = properties.watch();
-        return new WatchLimits(watch.maxStreams(), properties.caller().maxStreams(), watch.maxPendingEvents(),
+        return new WatchLimits(watch.maxStreams(), watch.maxPendingEvents(),
                 watch.maxPendingSize().toBytes(),
                 watch.maxSnapshotSize().toBytes(), watch.progressInterval(), watch.maxSpread(), watch.maxLifetime());
     }

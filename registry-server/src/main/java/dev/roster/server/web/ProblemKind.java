@@ -33,6 +33,8 @@ public enum ProblemKind {
     CLAIM_NOT_FOUND(404, "There is no such claim", Level.DEBUG), //
     SEMAPHORE_NOT_FOUND(404, "There is no such semaphore", Level.DEBUG), //
     BARRIER_NOT_FOUND(404, "There is no such barrier", Level.DEBUG), //
+    KEY_NOT_FOUND(404, "There is no such key", Level.DEBUG), //
+    LEASE_NOT_FOUND(404, "There is no such lease", Level.DEBUG), //
     MEMBER_NOT_FOUND(404, "There is no such member", Level.DEBUG), //
     METHOD_NOT_ALLOWED(405, "The path does not have this method", Level.DEBUG), //
     NOT_ACCEPTABLE(406, "The answer is not available in a media type that the request accepts", Level.DEBUG), //
@@ -48,6 +50,7 @@ public enum ProblemKind {
     REVIEW_REQUIRED(409, "The namespace asks for review", Level.DEBUG), //
     REVISION_COMPACTED(410, "The revision is no longer kept", Level.DEBUG), //
     VERSION_MISMATCH(412, "The version is not the current one", Level.DEBUG), //
+    KEY_MISMATCH(412, "The key is not as the condition says", Level.DEBUG), //
     BODY_TOO_LARGE(413, "The body is too large", Level.DEBUG), //
     URI_TOO_LONG(414, "The URI is too long", Level.DEBUG), //
     UNSUPPORTED_MEDIA_TYPE(415, "The body is of a media type that is not supported", Level.DEBUG), //

@@ -12,6 +12,7 @@ import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -47,7 +48,8 @@ final class QuotaController {
     Quota put(Caller caller, @PathVariable String namespace, @RequestBody Quota request,
             HttpServletResponse response) {
         NamespaceQuota quota = new NamespaceQuota(number(request.instances()), number(request.items()),
-                number(request.streams()), number(request.requests()));
+                number(request.streams()), number(request.requests()), number(request.keys()),
+                Objects.requireNonNullElse(request.keyBytes(), NamespaceQuota.NO_BYTES));
         RevisionHeader.set(response, quotas.set(caller, new NamespaceName(namespace), quota));
         return quota(quota);
     }
@@ -58,7 +60,8 @@ final class QuotaController {
 
     private static Quota quota(NamespaceQuota quota) {
         return new Quota(orNull(quota.instances()), orNull(quota.items()), orNull(quota.streams()),
-                orNull(quota.requests()));
+                orNull(quota.requests()), orNull(quota.keys()),
+                quota.keyBytes() == NamespaceQuota.NO_BYTES ? null : quota.keyBytes());
     }
 
     private static @Nullable Integer orNull(int limit) {

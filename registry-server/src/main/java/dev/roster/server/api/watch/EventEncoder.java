@@ -2,13 +2,17 @@ package dev.roster.server.api.watch;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.api.kv.KeyChange;
+import dev.roster.api.kv.KeyState;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.watch.ConfigState;
 import dev.roster.api.watch.WatchChange;
 import dev.roster.api.watch.WatchProgress;
 import dev.roster.api.watch.WatchSnapshot;
 import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.api.wire.KeyRecords;
 import dev.roster.server.api.wire.RegistryRecords;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemStatus;
@@ -16,12 +20,14 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.feed.ChangeFeed.Change;
+import dev.roster.server.feed.ChangeFeed.KeysStatus;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.RegistryChanges.ServiceEvent;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.store.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +68,9 @@ final class EventEncoder {
      * choose.
      */
     private record Content(long revision, List<ServiceKey> services, List<InstanceKey> instances,
-            List<ItemVersion> items, List<SecretForm> forms) {}
+            List<ItemVersion> items, List<SecretForm> forms, List<KeyName> keys) {}
+
+    private record KeyName(NamespaceName namespace, Key key) {}
 
     EventEncoder(JsonMapper json, ConfigSecrets secrets) {
         this.json = json;
@@ -78,7 +86,8 @@ final class EventEncoder {
         WatchSnapshot wire = new WatchSnapshot(snapshot.revision(),
                 snapshot.services().stream().map(RegistryRecords::service).toList(),
                 snapshot.items().stream()
-                        .map(status -> state(status, release -> secrets.show(release, access.form(release)))).toList());
+                        .map(status -> state(status, release -> secrets.show(release, access.form(release)))).toList(),
+                snapshot.keys().stream().map(EventEncoder::state).toList());
         return event("snapshot", snapshot.revision(), wire);
     }
 
@@ -90,12 +99,20 @@ final class EventEncoder {
         Content content = new Content(change.revision(), change.services().stream().map(ServiceEvent::key).toList(),
                 change.instances().stream().map(InstanceEvent::key).toList(),
                 change.items().stream().map(ItemVersion::of).toList(),
-                change.items().stream().map(ItemStatus::release).filter(Objects::nonNull).map(access::form).toList());
+                change.items().stream().map(ItemStatus::release).filter(Objects::nonNull).map(access::form).toList(),
+                change.keys().stream().map(key -> new KeyName(key.namespace(), key.event().key())).toList());
         return changes.get(content, _ -> event("change", change.revision(),
                 new WatchChange(change.revision(), change.services().stream().map(EventEncoder::change).toList(),
                         change.instances().stream().map(EventEncoder::change).toList(),
                         change.items().stream().map(status -> state(status, release -> shown(release, access)))
-                                .toList())));
+                                .toList(),
+                        keys(change))));
+    }
+
+    private static List<KeyChange> keys(Change change) {
+        return change.keys().stream()
+                .map(key -> KeyRecords.change(key.namespace(), change.revision(), key.event(), KeyRecords.WHOLE))
+                .toList();
     }
 
     private static WatchChange.ServiceChange change(ServiceEvent event) {
@@ -120,6 +137,11 @@ final class EventEncoder {
             log.error("A watch is told of a change with its secrets masked: {}", e.getMessage());
             return secrets.show(release, SecretForm.MASKED);
         }
+    }
+
+    private static KeyState state(KeysStatus status) {
+        return new KeyState(KeyRecords.target(status.interest().namespace(), status.interest().range()),
+                status.keys().stream().map(KeyRecords::entry).toList());
     }
 
     private static ConfigState state(ItemStatus status, UnaryOperator<Release> shown) {

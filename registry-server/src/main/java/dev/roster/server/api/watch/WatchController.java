@@ -5,11 +5,10 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.Interest;
+import dev.roster.server.feed.KeyInterest;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.NamespaceQuota;
-import dev.roster.server.security.Quotas;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.SubscriberName;
@@ -21,13 +20,13 @@ import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
-import io.micrometer.core.instrument.MeterRegistry;
+import dev.roster.server.web.Shares;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -49,9 +48,6 @@ final class WatchController {
     /** Names the stream, for acknowledgements. */
     private static final String WATCH_HEADER = "Roster-Watch";
 
-    /** Others end now and then. */
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
-
     private final ChangeFeed feed;
     private final ReadFence fence;
     private final WatchStreams streams;
@@ -62,8 +58,8 @@ final class WatchController {
     private final NamespaceLoad load;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
-            Subscribers subscribers, Reauthorization reauthorization, Quotas quotas, MeterRegistry meters) {
-        this.load = new NamespaceLoad("streams", quotas, NamespaceQuota::streams, RETRY_AFTER, meters);
+            Subscribers subscribers, Reauthorization reauthorization, Shares shares) {
+        this.load = shares.namespaceStreams();
         this.feed = feed;
         this.fence = fence;
         this.streams = streams;
@@ -86,8 +82,9 @@ final class WatchController {
         SubscriberName name = WatchRequestReader.subscriber(body);
         long revision = fence.await(options.linearizable(),
                 Math.max(since == null ? 0 : since, options.minRevision()));
-        Runnable taken = load.take(Stream.concat(interest.services().stream().map(ServiceKey::namespace),
-                interest.items().stream().map(ItemKey::namespace)).toList());
+        Runnable taken = load.take(Stream.of(interest.services().stream().map(ServiceKey::namespace),
+                interest.items().stream().map(ItemKey::namespace), interest.keys().stream().map(KeyInterest::namespace))
+                .flatMap(Function.identity()).toList());
         WatchStream stream = open(caller, access, taken);
         boolean begun = false;
         try {
@@ -126,14 +123,21 @@ final class WatchController {
         Caller caller = access.caller();
         if (since != null) {
             stream.sayHowFar();
-            stream.follow(feed.follow(caller, interest, since, stream));
+            follow(stream, caller, interest, since);
             return revision;
         }
         Snapshot snapshot = feed.snapshot(caller, interest);
         WatchRequestReader.checkSize(snapshot, limits.maxSnapshotBytes());
         stream.add(encoder.snapshot(snapshot, access));
-        stream.follow(feed.follow(caller, interest, snapshot.revision(), stream));
+        follow(stream, caller, interest, snapshot.revision());
         return snapshot.revision();
+    }
+
+    private void follow(WatchStream stream, Caller caller, Interest interest, long since) {
+        PacedSubscription.Source source = (after, listener) -> feed.follow(caller, interest, after, listener);
+        stream.follow(interest.keys().isEmpty()
+                ? source.follow(since, stream)
+                : PacedSubscription.begin(stream, source, since));
     }
 
     private static void connect(WatchStream stream, HttpServletRequest request, HttpServletResponse response)

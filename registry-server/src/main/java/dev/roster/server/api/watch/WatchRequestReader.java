@@ -1,8 +1,10 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.api.config.ConfigClient;
+import dev.roster.api.kv.KeyTarget;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.server.api.wire.ClientReader;
+import dev.roster.server.api.wire.KeyRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
@@ -12,11 +14,13 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.Interest;
+import dev.roster.server.feed.KeyInterest;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.subscriber.SubscriberName;
 import dev.roster.server.web.ProblemException;
+import java.lang.annotation.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -38,9 +42,17 @@ final class WatchRequestReader {
     static Interest interest(WatchRequest sent, String address) {
         return new Interest(
                 read("services", sent.services(),
-                        (namespace, name) -> new ServiceKey(namespace, new ServiceName(name))),
-                read("configs", sent.configs(), (namespace, name) -> new ItemKey(namespace, new ItemName(name))),
-                client(sent.client(), address));
+                        (path, target) -> named(path, target,
+                                (namespace, name) -> new ServiceKey(namespace, new ServiceName(name)))),
+                read("configs", sent.configs(),
+                        (path, target) -> named(path, target,
+                                (namespace, name) -> new ItemKey(namespace, new ItemName(name)))),
+                client(sent.client(), address), read("keys", sent.keys(), WatchRequestReader::keys));
+    }
+
+    private static KeyInterest keys(String path, KeyTarget target) {
+        return new KeyInterest(namespace(path, target.namespace()),
+                KeyRecords.range(path, target.key(), target.prefix()));
     }
 
     private static GrayClient client(@Nullable ConfigClient sent, String address) {
@@ -80,8 +92,7 @@ final class WatchRequestReader {
         }
     }
 
-    private static <T> List<T> read(String field, @Nullable List<WatchRequest.Target> targets,
-            BiFunction<NamespaceName, String, T> maker) {
+    private static <S, T> List<T> read(String field, @Nullable List<S> targets, BiFunction<String, S, T> reader) {
         List<T> made = new ArrayList<>();
         if (targets == null) {
             return made;
@@ -90,19 +101,18 @@ final class WatchRequestReader {
             throw ProblemException.invalidArgument(field, targets.size() + " entries",
                     "at most " + Interest.MAX_TARGETS + " entries");
         }
-        for (WatchRequest.Target target : targets) {
-            made.add(read(field + "[" + made.size() + "]", target, maker));
+        for (S target : targets) {
+            made.add(reader.apply(field + "[" + made.size() + "]", target));
         }
         return made;
     }
 
-    private static <T> T read(String path, WatchRequest.@Nullable Target target,
+    private static <T> T named(String path, WatchRequest.@Nullable Target target,
             BiFunction<NamespaceName, String, T> maker) {
         if (target == null || target.name() == null) {
             throw ProblemException.invalidArgument(path + ".name", null, "a name");
         }
-        String namespace = target.namespace();
-        NamespaceName where = namespace == null ? NamespaceName.DEFAULT : namespace(path, namespace);
+        NamespaceName where = namespace(path, target.namespace());
         try {
             return maker.apply(where, target.name());
         } catch (InvalidArgumentException e) {
@@ -110,9 +120,9 @@ final class WatchRequestReader {
         }
     }
 
-    private static NamespaceName namespace(String path, String name) {
+    private static NamespaceName namespace(String path, @Nullable String name) {
         try {
-            return new NamespaceName(name);
+            return name == null ? NamespaceName.DEFAULT : new NamespaceName(name);
         } catch (InvalidArgumentException e) {
             throw ProblemException.invalidArgument(path + ".namespace", e.value(), e.expected());
         }

@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private final AtomicInteger work = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
     private final AtomicBoolean progressWanted = new AtomicBoolean();
+    private final AtomicReference<@Nullable Runnable> whenDrained = new AtomicReference<>();
     private volatile @Nullable Subscription subscription;
     private volatile @Nullable Runnable atEnd;
     private volatile @Nullable Connection connection;
@@ -193,6 +195,19 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
+    /** Adds a change, which is neither held nor ever left out, if there is room for it; tells whether there was. */
+    boolean offer(Change change) {
+        boolean taken = enqueue(new Pending(encoder.change(change, access), Set.of()), Duration.ZERO);
+        pump();
+        return taken;
+    }
+
+    /** Takes what is to be done once when all that waits has been sent, unless the stream ends before. */
+    void whenDrained(Runnable task) {
+        whenDrained.set(task);
+        pump();
+    }
+
     /** Lets out what was held. */
     void release() {
         synchronized (pending) {
@@ -254,7 +269,9 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private boolean enqueue(Pending added, Duration delay) {
         boolean first;
         synchronized (pending) {
-            dropOutdated(added.items);
+            if (!added.items.isEmpty()) {
+                dropOutdated(added.items);
+            }
             boolean fits = pending.isEmpty() || (pending.size() < limits.maxPendingEvents()
                     && pendingBytes + added.event.length <= limits.maxPendingBytes());
             if (ended.get() || !fits) {
@@ -338,6 +355,10 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
                 unflushed = false;
                 output.flush();
             } else {
+                Runnable task = whenDrained.getAndSet(null);
+                if (task != null) {
+                    task.run();
+                }
                 return;
             }
         }

@@ -4,6 +4,7 @@ import dev.roster.server.web.CallerQuota;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,14 +50,15 @@ final class WatchStreams implements SmartLifecycle {
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
 
-    WatchStreams(WatchLimits limits, EventEncoder encoder, InstantSource clock, ScheduledExecutorService ticker,
+    WatchStreams(WatchLimits limits, Shares shares, EventEncoder encoder, InstantSource clock,
+            ScheduledExecutorService ticker,
             RandomGenerator random, MeterRegistry meters) {
         this.limits = limits;
         this.encoder = encoder;
         this.clock = clock;
         this.ticker = ticker;
         this.jitter = new Jitter(limits.maxSpread(), random);
-        this.shares = new CallerQuota("streams", limits.maxCallerStreams(), RETRY_AFTER, meters);
+        this.shares = shares.callerStreams();
         Gauge.builder("roster.watch.streams", streams, Set::size).description("Open watch streams").register(meters);
         this.dropped = Counter.builder("roster.watch.dropped")
                 .description("Watch streams that were cut off because their reader did not keep up")

@@ -67,6 +67,8 @@ class AccessTableTest extends ServerTest {
             PUT /api/v1/namespaces/{namespace}/counters/{name} | | {"value":7}
             DELETE /api/v1/namespaces/{namespace}/queues/{name}/items/{id} | id=1
             DELETE /api/v1/namespaces/{namespace}/queues/{name}/items/{id}/taking | id=2
+            DELETE /api/v1/namespaces/{namespace}/keys | prefix=-
+            PUT /api/v1/namespaces/{namespace}/keys/{path} | lease=keep
             DELETE /api/v1/cluster/members/{member} | member=nobody
             POST /api/v1/cluster/members/{member}/promote | member=nobody
             POST /api/v1/cluster/members | | {"id":"MEMBER"}
@@ -202,6 +204,8 @@ class AccessTableTest extends ServerTest {
         String other = make("POST", here + "/sessions", "{\"ttl\":\"PT1H\"}").get("id").asString();
         make("PUT", here + "/barriers/standing/arrivals/other", "{\"session\":\"" + other + "\",\"parties\":2}");
 
+        values.put("lease", make("PUT", here + "/keys/leased?ttl=PT1H", "x").get("lease").asString());
+        make("PUT", here + "/keys/-", "x");
         values.put("session", other);
         values.put("member", read(send(asAdmin("/api/v1/cluster")), JsonNode.class).get("member").asString());
         JsonNode token = read(send(json(get("/api/v1/tokens").header("Authorization", caller), "POST",

@@ -34,9 +34,9 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ValueConstants;
 import org.springframework.web.method.HandlerMethod;
@@ -204,7 +204,7 @@ class DescriptionTest extends ServerTest {
                 .forEach((info, handler) -> info.getPatternValues().forEach(path -> {
                     if (path.startsWith("/api/v1")) {
                         info.getMethodsCondition().getMethods()
-                                .forEach(method -> handlers.put(method + " " + path, handler));
+                                .forEach(method -> handlers.put(method + " " + path.replace("{*", "{"), handler));
                     }
                 }));
         return handlers;
@@ -252,7 +252,7 @@ class DescriptionTest extends ServerTest {
     }
 
     private static boolean takesBytes(HandlerMethod handler) {
-        PostMapping mapping = handler.getMethodAnnotation(PostMapping.class);
+        RequestMapping mapping = handler.getMethodAnnotation(RequestMapping.class);
         return mapping != null && Set.of(mapping.consumes()).contains(BYTES);
     }
 
@@ -305,7 +305,8 @@ class DescriptionTest extends ServerTest {
             statuses.add(410);
         }
         if (parameters.contains("header If-Match")) {
-            statuses.addAll(Set.of(409, 412, 428));
+            // Keys may be changed without a condition; all else that takes one needs it.
+            statuses.addAll(parameters.contains("query ifValue") ? Set.of(412) : Set.of(409, 412, 428));
         }
         return statuses;
     }

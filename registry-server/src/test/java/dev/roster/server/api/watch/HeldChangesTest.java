@@ -14,6 +14,7 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,12 +34,12 @@ import tools.jackson.databind.json.JsonMapper;
 /** Changes of configuration, which a stream holds for a moment when there are thousands of streams. */
 class HeldChangesTest {
     private static final int MANY = Jitter.AT_ONCE + 500;
-    private static final WatchLimits LIMITS = new WatchLimits(2 * MANY, MANY, 3, 10_000, 1000, Duration.ofSeconds(8),
+    private static final WatchLimits LIMITS = new WatchLimits(2 * MANY, 3, 10_000, 1000, Duration.ofSeconds(8),
             Duration.ofSeconds(2), Duration.ofHours(1));
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ManualTicker ticker = new ManualTicker();
-    private final WatchStreams streams = new WatchStreams(LIMITS,
+    private final WatchStreams streams = new WatchStreams(LIMITS, Shares.of(1, MANY, null, meters),
             EncoderFixture.encoder(JsonMapper.builder().build()), new MovableClock(), ticker, new SplittableRandom(1),
             meters);
     private final FakeConnection connection = new FakeConnection();

@@ -3,26 +3,36 @@ package dev.roster.server.api.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Subscription;
 import dev.roster.server.fixture.MovableClock;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyEvent;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 class WatchStreamTest {
-    private static final WatchLimits LIMITS = new WatchLimits(2, 1, 3, 100, 1000, Duration.ofSeconds(8),
+    private static final WatchLimits LIMITS = new WatchLimits(2, 3, 100, 1000, Duration.ofSeconds(8),
             Duration.ofSeconds(2), Duration.ofHours(1));
 
     private final MovableClock clock = new MovableClock();
@@ -32,7 +42,8 @@ class WatchStreamTest {
     private static final SecretsAccess SIGHT = EncoderFixture.READER;
 
     private final EventEncoder encoder = EncoderFixture.encoder(JsonMapper.builder().build());
-    private final WatchStreams streams = new WatchStreams(LIMITS, encoder, clock, ticker, random, meters);
+    private final WatchStreams streams = new WatchStreams(LIMITS, Shares.of(1, 1, null, meters), encoder, clock, ticker,
+            random, meters);
     private final FakeConnection connection = new FakeConnection();
     private final FakeSubscription subscription = new FakeSubscription();
 
@@ -84,6 +95,53 @@ class WatchStreamTest {
 
         connection.ready(true);
         assertThat(connection.received()).isEqualTo("ab");
+    }
+
+    @Test
+    void tellsALongHistoryOfKeysAsFastAsItIsRead() throws IOException {
+        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        List<Long> begun = new ArrayList<>();
+        stream.follow(PacedSubscription.begin(stream, (after, listener) -> {
+            begun.add(after);
+            LongStream.rangeClosed(after + 1, 20).forEach(revision -> listener.onChange(deletion(revision)));
+            return subscription;
+        }, 0));
+        connection.connect(stream);
+        assertThat(begun).hasSize(1);
+
+        connection.ready(true);
+
+        assertThat(connection.received().lines().filter(line -> line.startsWith("id: ")))
+                .containsExactlyElementsOf(LongStream.rangeClosed(1, 20).mapToObj(id -> "id: " + id).toList());
+        assertThat(connection.completions).hasValue(0);
+        stream.end();
+        assertThat(subscription.closed).isEqualTo(begun.size());
+    }
+
+    @Test
+    void endsWhenTheHistoryHasNotWaitedForAReaderOfKeys() throws IOException {
+        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        stream.sayHowFar();
+        stream.follow(PacedSubscription.begin(stream, (after, listener) -> {
+            if (after > 0) {
+                throw new RevisionCompactedException(new Revision(9));
+            }
+            listener.onChange(deletion(1));
+            listener.onChange(deletion(2));
+            listener.onProgress(2);
+            return subscription;
+        }, 0));
+        connection.connect(stream);
+
+        connection.ready(true);
+
+        assertThat(connection.received()).contains("id: 1").doesNotContain("id: 2");
+        assertThat(connection.completions).hasValue(1);
+    }
+
+    private static ChangeFeed.Change deletion(long revision) {
+        return new ChangeFeed.Change(revision, List.of(), List.of(), List.of(),
+                List.of(new ChangeFeed.KeyChange(NamespaceName.DEFAULT, new KeyEvent(Key.of("a"), null, null))));
     }
 
     @Test
@@ -235,7 +293,7 @@ class WatchStreamTest {
 
     @Test
     void keepsEventsWholeAndInOrderWhenManyThreadsMeet() throws Exception {
-        WatchLimits wide = new WatchLimits(1, 1, 100_000, 10_000_000, 1000, Duration.ofSeconds(8), Duration.ZERO,
+        WatchLimits wide = new WatchLimits(1, 100_000, 10_000_000, 1000, Duration.ofSeconds(8), Duration.ZERO,
                 Duration.ofHours(1));
         WatchStream stream = new WatchStream("ann", SIGHT, wide, encoder, clock.instant().plusSeconds(60), streams);
         connection.connect(stream);

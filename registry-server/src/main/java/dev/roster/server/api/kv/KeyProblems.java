@@ -1,0 +1,84 @@
+package dev.roster.server.api.kv;
+
+import dev.roster.server.api.wire.KeyRecords;
+import dev.roster.server.kv.KeyEdits;
+import dev.roster.server.kv.KeyException;
+import dev.roster.server.kv.KeyException.AnswerTooLargeException;
+import dev.roster.server.kv.KeyException.ConditionFailedException;
+import dev.roster.server.kv.KeyException.DuplicateKeyException;
+import dev.roster.server.kv.KeyException.NotLeaderException;
+import dev.roster.server.kv.KeyException.QuotaExceededException;
+import dev.roster.server.kv.KeyException.TooManyWatchesException;
+import dev.roster.server.kv.Tree;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemMapping;
+import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.RevisionHeader;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.springframework.http.HttpHeaders;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** What refusals of keys look like to callers. */
+@Component
+final class KeyProblems implements ProblemMapping<KeyException> {
+
+    /** Watches end now and then. */
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+    @Override
+    public Class<KeyException> family() {
+        return KeyException.class;
+    }
+
+    @Override
+    public ProblemReport report(KeyException exception) {
+        String detail = StringUtils.capitalize(String.valueOf(exception.getMessage()));
+        return switch (exception) {
+            case DuplicateKeyException _ -> ProblemReport.of(ProblemKind.INVALID_ARGUMENT, detail);
+            case AnswerTooLargeException _ -> ProblemReport.of(ProblemKind.INVALID_ARGUMENT, detail);
+            case QuotaExceededException _ -> ProblemReport.of(ProblemKind.CONFLICT, detail);
+            case NotLeaderException _ -> ProblemReport.of(ProblemKind.CONFLICT, detail);
+            case TooManyWatchesException _ ->
+                ProblemReport.of(ProblemKind.OVERLOADED, detail).withRetryAfter(RETRY_AFTER);
+            case ConditionFailedException e -> {
+                KeyValue current = e.current();
+                ProblemReport report = mismatch(detail, e.revision());
+                yield current == null ? report : report.withHeader(HttpHeaders.ETAG, KeyConditions.tag(current));
+            }
+        };
+    }
+
+    /** With its revision, so that a client that reads again sees at least what has refused it. */
+    static ProblemReport mismatch(String detail, Revision revision) {
+        return ProblemReport.of(ProblemKind.KEY_MISMATCH, detail).withCurrentRevision(revision.value())
+                .withHeader(RevisionHeader.NAME, Long.toString(revision.value()));
+    }
+
+    static ProblemException noKey(Tree tree, Key key) {
+        return new ProblemException(ProblemReport.of(ProblemKind.KEY_NOT_FOUND,
+                "There is no key " + KeyRecords.text(key) + " in the tree " + tree));
+    }
+
+    static ProblemException noLease(LeaseId lease) {
+        return new ProblemException(ProblemReport.of(ProblemKind.LEASE_NOT_FOUND, "Lease " + KeyRecords.text(lease)
+                + " has ended or is not of this namespace; the lease of a ttl takes no other key"));
+    }
+
+    /** Waits for a change whose lease the caller has named. Elsewhere leases are the server's own, and their end is a conflict. */
+    static <T> T awaitLeased(Supplier<CompletableFuture<T>> change) {
+        try {
+            return KeyEdits.await(change.get());
+        } catch (LeaseNotFoundException e) {
+            throw noLease(e.lease());
+        }
+    }
+}

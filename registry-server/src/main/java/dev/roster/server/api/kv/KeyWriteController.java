@@ -1,0 +1,191 @@
+package dev.roster.server.api.kv;
+
+import dev.roster.api.kv.KeyWritten;
+import dev.roster.api.kv.KeysDeleted;
+import dev.roster.server.api.wire.KeyRecords;
+import dev.roster.server.kv.KeyEdits;
+import dev.roster.server.kv.KeyEdits.Deleted;
+import dev.roster.server.kv.KeyEdits.Written;
+import dev.roster.server.kv.Keys;
+import dev.roster.server.kv.Tree;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyQuery;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.OperationResult;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.web.Audited;
+import dev.roster.server.web.FromQuery;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RevisionHeader;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Puts and deletes keys. */
+@RestController
+@RequestMapping("/api/v1/namespaces/{namespace}/keys")
+final class KeyWriteController {
+    private static final String KEEP_LEASE = "keep";
+    private static final String SLASH = "/";
+
+    private final KeyEdits edits;
+    private final Keys keys;
+
+    @FromQuery
+    record PutQuery(@Nullable String key, @Nullable String ttl, @Nullable String lease, @Nullable String ifValue) {}
+
+    KeyWriteController(KeyEdits edits, Keys keys) {
+        this.edits = edits;
+        this.keys = keys;
+    }
+
+    @PutMapping(path = "/{*path}", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @RequiresRole(Role.APPLICATION)
+    @Audited("key.put")
+    ResponseEntity<KeyWritten> put(Caller caller, @PathVariable String namespace, @PathVariable String path,
+            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+            @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
+            PutQuery query, HttpServletRequest request) {
+        Tree tree = KeyParameters.tree(namespace);
+        Key key = KeyParameters.key(path, query.key());
+        audit(tree, "key", key);
+        Value value = value(request);
+        List<Compare> conditions = compares(caller, tree, key,
+                new KeyConditions(ifMatch, ifNoneMatch, query.ifValue()));
+        String lease = query.lease();
+        if (lease == null) {
+            return answer(KeyEdits.await(edits.put(caller, tree, key, value, ttl(query.ttl()), conditions)));
+        }
+        if (query.ttl() != null) {
+            throw ProblemException.invalidArgument("ttl", query.ttl(), "either ttl or lease");
+        }
+        LeaseId id = lease.equals(KEEP_LEASE) ? null : KeyParameters.lease("lease", lease);
+        return answer(KeyProblems.awaitLeased(() -> edits.putLeased(caller, tree, key, value, id, conditions)));
+    }
+
+    @PostMapping(path = "/{*path}", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @RequiresRole(Role.APPLICATION)
+    @Audited("key.append")
+    ResponseEntity<KeyWritten> append(Caller caller, @PathVariable String namespace, @PathVariable String path,
+            @RequestParam(required = false) @Nullable String key, @RequestParam(required = false) @Nullable String ttl,
+            HttpServletRequest request) {
+        Tree tree = KeyParameters.tree(namespace);
+        Key directory = KeyParameters.key(path, key);
+        Key prefix = directory.utf8().endsWith(SLASH) ? directory : directory.concat(Key.of(SLASH));
+        audit(tree, "prefix", prefix);
+        return answer(KeyEdits.await(edits.append(caller, tree, prefix, value(request), ttl(ttl))));
+    }
+
+    @DeleteMapping("/{*path}")
+    @RequiresRole(Role.APPLICATION)
+    @Audited("key.delete")
+    ResponseEntity<Void> delete(Caller caller, @PathVariable String namespace, @PathVariable String path,
+            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+            @RequestParam(required = false) @Nullable String key,
+            @RequestParam(required = false) @Nullable String ifValue) {
+        Tree tree = KeyParameters.tree(namespace);
+        Key named = KeyParameters.key(path, key);
+        audit(tree, "key", named);
+        Deleted deleted = KeyEdits.await(
+                edits.delete(caller, tree, named,
+                        compares(caller, tree, named, new KeyConditions(ifMatch, null, ifValue))));
+        if (deleted.previous() == null) {
+            throw KeyProblems.noKey(tree, named);
+        }
+        return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(deleted.revision().value()))
+                .build();
+    }
+
+    /** An empty prefix is refused: it is what a script sends whose variable is not set. */
+    @DeleteMapping
+    @RequiresRole(Role.APPLICATION)
+    @Audited("key.delete-prefix")
+    KeysDeleted deleteAll(Caller caller, @PathVariable String namespace,
+            @RequestParam(required = false) @Nullable String prefix, @RequestParam(defaultValue = "false") boolean all,
+            @RequestParam(required = false) @Nullable String unchangedSince, HttpServletResponse response) {
+        Tree tree = KeyParameters.tree(namespace);
+        Key start = KeyParameters.prefix(prefix);
+        if (all != (start == null)) {
+            throw ProblemException.invalidArgument("prefix", prefix, "either a prefix that is not empty, or all=true");
+        }
+        audit(tree, "prefix", start);
+        KeyRange range = start == null ? KeyRange.ALL : KeyRange.prefix(start);
+        List<Compare> conditions = unchangedSince == null
+                ? List.of()
+                : List.of(new Compare(range, Compare.Field.MODIFIED, Compare.Relation.LESS,
+                        KeyParameters.number("unchangedSince", unchangedSince) + 1, null));
+        TxnResult result = KeyEdits
+                .await(keys.commit(caller, tree, Txn.when(conditions, new DeleteKeys(range).withoutPrevious())));
+        if (!result.succeeded()) {
+            throw new ProblemException(KeyProblems.mismatch(
+                    "One of the keys was written after revision " + unchangedSince + "; nothing was deleted",
+                    result.revision()));
+        }
+        RevisionHeader.set(response, result.revision().value());
+        return new KeysDeleted(result.revision().value(),
+                ((OperationResult.KeysDeleted) result.results().getFirst()).count());
+    }
+
+    /** Has the entry of the audit log name the key, which the path need not. */
+    private static void audit(Tree tree, String what, @Nullable Key key) {
+        Map<String, String> target = Map.of("namespace", tree.namespace().value(), what,
+                key == null ? "" : KeyRecords.text(key));
+        AuditContext.current()
+                .ifPresent(act -> AuditContext.begin(act.caller(), act.action(), target, act.requestId()));
+    }
+
+    private List<Compare> compares(Caller caller, Tree tree, Key key, KeyConditions conditions) {
+        return conditions.compares(key, () -> KeyEdits
+                .await(keys.range(caller, tree, KeyQuery.of(KeyRange.of(key)), null, true)).keys().keys().stream()
+                .findFirst());
+    }
+
+    private static @Nullable Duration ttl(@Nullable String text) {
+        return text == null ? null : KeyParameters.ttl(text);
+    }
+
+    /** Not by Spring's converters, which look at the header that {@link ValueBodyFilter} overrules. */
+    private static Value value(HttpServletRequest request) {
+        try {
+            return KeyParameters.value("value", request.getInputStream().readAllBytes());
+        } catch (IOException e) {
+            throw new HttpMessageNotReadableException("The value did not arrive", e,
+                    new ServletServerHttpRequest(request));
+        }
+    }
+
+    private static ResponseEntity<KeyWritten> answer(Written written) {
+        KeyValue key = written.current();
+        return ResponseEntity.status(written.previous() == null ? HttpStatus.CREATED : HttpStatus.OK)
+                .eTag(KeyConditions.tag(key)).header(RevisionHeader.NAME, Long.toString(key.modified().value()))
+                .body(KeyRecords.written(key));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.roster.server.api.watch;
+
+import dev.roster.server.feed.ChangeFeed.Change;
+import dev.roster.server.feed.ChangeFeed.ChangeListener;
+import dev.roster.server.feed.ChangeFeed.Subscription;
+import dev.roster.server.security.AccessException;
+import dev.roster.server.store.StoreException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Feeds a stream no faster than its reader reads. Keys change by the ten thousand, and the history tells them faster than any
+ * connection takes them: a reader who begins at an old revision would be cut off each time, before the first byte. So when a change
+ * does not fit into the stream, the subscription is closed, and another begins with that change once the stream is empty.
+ */
+final class PacedSubscription implements Subscription {
+    private static final Logger log = LoggerFactory.getLogger(PacedSubscription.class);
+
+    private final WatchStream stream;
+    private final Source source;
+    private volatile Leg leg = new Leg();
+    private volatile boolean closed;
+
+    /** Where changes come from. */
+    interface Source {
+        Subscription follow(long after, ChangeListener listener);
+    }
+
+    private PacedSubscription(WatchStream stream, Source source) {
+        this.stream = stream;
+        this.source = source;
+    }
+
+    /** Begins after a revision, or throws what the source does. */
+    static Subscription begin(WatchStream stream, Source source, long after) {
+        PacedSubscription paced = new PacedSubscription(stream, source);
+        paced.leg.begin(after);
+        return paced;
+    }
+
+    @Override
+    public void requestProgress() {
+        Subscription running = leg.subscription;
+        if (running != null) {
+            running.requestProgress();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        leg.end();
+    }
+
+    private void resume(long after) {
+        Leg next = new Leg();
+        leg = next;
+        try {
+            next.begin(after);
+        } catch (StoreException | AccessException e) {
+            log.debug("The watch of {} ends, and is told why when it resumes: {}", stream.reader(), e.getMessage());
+            stream.end();
+        }
+    }
+
+    /** One subscription, up to the change that does not fit. That may come before the source has returned the subscription. */
+    private final class Leg implements ChangeListener {
+        private volatile @Nullable Subscription subscription;
+        private volatile boolean over;
+
+        void begin(long after) {
+            subscription = source.follow(after, this);
+            if (over || closed) {
+                end();
+            }
+        }
+
+        void end() {
+            over = true;
+            Subscription running = subscription;
+            if (running != null) {
+                running.close();
+            }
+        }
+
+        @Override
+        public void onChange(Change change) {
+            long before = change.revision() - 1;
+            if (!over && !stream.offer(change)) {
+                end();
+                stream.whenDrained(() -> resume(before));
+            }
+        }
+
+        @Override
+        public void onProgress(long revision) {
+            if (!over) {
+                stream.onProgress(revision);
+            }
+        }
+
+        @Override
+        public void onCompacted(long oldestRevision) {
+            stream.onCompacted(oldestRevision);
+        }
+
+        @Override
+        public void onDismissed() {
+            stream.onDismissed();
+        }
+    }
+}
