@@ -1,0 +1,66 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.kv.KeyElections;
+import dev.roster.server.kv.KeyLeases;
+import dev.roster.server.kv.KeyWatches;
+import dev.roster.server.kv.Keys;
+import dev.roster.server.kv.Tree;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.etcd.v3.EtcdService;
+import dev.roster.server.protocol.etcd.v3.EtcdV3;
+import dev.roster.server.protocol.etcd.v3.Headers;
+import dev.roster.server.protocol.etcd.v3.Statuses;
+import dev.roster.server.protocol.etcd.v3.keys.ConcurrencyService;
+import dev.roster.server.protocol.etcd.v3.keys.KvService;
+import dev.roster.server.protocol.etcd.v3.keys.LeaseService;
+import dev.roster.server.protocol.etcd.v3.keys.WatchService;
+import dev.roster.server.protocol.port.Routes;
+import java.util.List;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The API v3 of etcd: the services of its keys, and the routes to every {@link EtcdService}. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.ETCD)
+class EtcdV3Configuration {
+    private final Gate gate;
+    private final Tree tree;
+
+    EtcdV3Configuration(Gates gates) {
+        this.gate = gates.of(Protocol.ETCD);
+        this.tree = Tree.keys(gate.namespace());
+    }
+
+    @Bean
+    Headers etcdHeaders(ClusterView cluster, Keys keys) {
+        return new Headers(cluster, () -> keys.revision().value(), System::nanoTime);
+    }
+
+    @Bean
+    EtcdService etcdKvService(Keys keys, Headers headers) {
+        return new KvService(keys, tree, headers);
+    }
+
+    @Bean
+    EtcdService etcdWatchService(KeyWatches watches, Headers headers) {
+        return new WatchService(watches, tree, headers, new Statuses(gate));
+    }
+
+    @Bean
+    EtcdService etcdLeaseService(KeyLeases leases, Headers headers) {
+        return new LeaseService(leases, tree, headers);
+    }
+
+    @Bean
+    EtcdService etcdConcurrencyService(KeyElections elections, Keys keys, Headers headers) {
+        return new ConcurrencyService(elections, keys, tree, headers);
+    }
+
+    @Bean
+    Routes etcdV3Routes(Headers headers, List<EtcdService> services) {
+        return EtcdV3.routes(gate, headers, services);
+    }
+}

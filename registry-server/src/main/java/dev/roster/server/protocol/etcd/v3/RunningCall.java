@@ -1,0 +1,120 @@
+package dev.roster.server.protocol.etcd.v3;
+
+import com.google.protobuf.Message;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.security.AccessException.UnauthenticatedException;
+import io.grpc.Status;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * A call from its first byte to its status, whatever carries it. Its state belongs to the thread of the connection: other threads hand
+ * their results over by {@link #execute}. So nothing is locked, and the responses of one batch of the store leave in one write.
+ *
+ * @param <Q> the request
+ */
+abstract sealed class RunningCall<Q extends Message> implements Executor permits RunningRequest, RunningStream {
+
+    /** What all calls share. */
+    record Context(Gate gate, Headers headers, Statuses statuses) {}
+
+    final Context context;
+    final Transport transport;
+    private boolean over;
+
+    RunningCall(Context context, Transport transport) {
+        this.context = context;
+        this.transport = transport;
+    }
+
+    /** Returns a call that is yet to be {@linkplain #start started}. */
+    static <Q extends Message> RunningCall<Q> of(Context context, Call<Q> call, Transport transport) {
+        return switch (call) {
+            case Call.Unary<Q> unary -> new RunningRequest.Unary<>(context, unary, transport);
+            case Call.Download<Q> download -> new RunningRequest.Download<>(context, download, transport);
+            case Call.Streaming<Q> streaming -> new RunningStream<>(context, streaming, transport);
+        };
+    }
+
+    final void start() {
+        run(() -> {
+            if (lacksLeader()) {
+                close(Statuses.NO_LEADER);
+            } else {
+                onStart();
+            }
+        });
+    }
+
+    /** Does a step of the call now, unless it is over. */
+    final void run(Runnable step) {
+        if (over) {
+            return;
+        }
+        try {
+            step.run();
+            if (!over) {
+                afterStep();
+            }
+        } catch (RuntimeException e) {
+            // The edge of the call: whatever has gone wrong, the client is told, and other calls of the connection go on.
+            fail(e);
+        }
+    }
+
+    @Override
+    public final void execute(Runnable step) {
+        try {
+            transport.peer().executor().execute(() -> run(step));
+        } catch (RejectedExecutionException _) {
+            // The port has stopped, which has cancelled its calls.
+        }
+    }
+
+    /** Ends the call because its client has gone. */
+    final void cancel() {
+        if (!over) {
+            over = true;
+            onEnd();
+        }
+    }
+
+    final void fail(Throwable failure) {
+        close(statusOf(Statuses.causeOf(failure)));
+    }
+
+    final void close(Status status) {
+        if (!over) {
+            cancel();
+            transport.close(status);
+        }
+    }
+
+    final boolean isOver() {
+        return over;
+    }
+
+    final boolean lacksLeader() {
+        return transport.requiresLeader() && !context.headers().hasLeader();
+    }
+
+    /** Returns what the client is told of a failure. */
+    Status statusOf(Throwable cause) {
+        return cause instanceof UnauthenticatedException && transport.credentials() == null
+                ? Statuses.NO_CREDENTIALS
+                : context.statuses().of(cause);
+    }
+
+    abstract void onStart();
+
+    abstract void onRequest(Q request);
+
+    abstract void onLastRequest();
+
+    void onReady() {}
+
+    void afterStep() {}
+
+    /** Lets go of what the call holds. Called once. */
+    abstract void onEnd();
+}

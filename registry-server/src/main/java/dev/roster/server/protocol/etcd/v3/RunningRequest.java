@@ -1,0 +1,169 @@
+package dev.roster.server.protocol.etcd.v3;
+
+import com.google.protobuf.Message;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import io.grpc.Status;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call with one request.
+ *
+ * @param <Q> the request
+ */
+abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
+    private final Call.Signature<Q> signature;
+    private @Nullable Q request;
+    private @Nullable Future<?> lasting;
+    private boolean writes;
+
+    private RunningRequest(Context context, Call.Signature<Q> signature, Transport transport) {
+        super(context, transport);
+        this.signature = signature;
+    }
+
+    @Override
+    final void onStart() {
+        transport.request();
+    }
+
+    @Override
+    final void onRequest(Q received) {
+        if (request != null) {
+            throw new EtcdException(Status.Code.INTERNAL, "roster: the call has several requests, expected one");
+        }
+        request = received;
+        transport.request();
+    }
+
+    @Override
+    final void onLastRequest() {
+        Q received = request;
+        if (received == null) {
+            throw new EtcdException(Status.Code.INTERNAL, "roster: the call has no request, expected one");
+        }
+        request = null;
+        answer(received);
+    }
+
+    abstract void answer(Q received);
+
+    /** Has the work done behind the gate, and ends the call when its result has been used. */
+    final <T> void pass(Operation operation, Q received, Function<Caller, CompletableFuture<T>> work, Consumer<T> use) {
+        Function<Q, Credentials> inRequest = signature.credentials();
+        CompletableFuture<T> outcome = context.gate().call(operation, transport.peer(),
+                inRequest == null ? transport.credentials() : inRequest.apply(received),
+                () -> signature.target().apply(received), work);
+        writes = operation.trace() != Operation.Trace.READ;
+        // Other work keeps its share until it is done: it goes on in the store, whether or not anybody waits.
+        lasting = operation.isLasting() ? outcome : null;
+        // What is there already goes out now. In a queue, the responses to all requests of one read would take memory that nobody counts.
+        Executor then = outcome.isDone() ? this::run : this;
+        var _ = outcome.whenComplete((result, failure) -> then.execute(() -> {
+            if (failure == null) {
+                use.accept(result);
+                close(Status.OK);
+            } else {
+                fail(failure);
+            }
+        }));
+    }
+
+    @Override
+    final Status statusOf(Throwable cause) {
+        if (cause instanceof UnauthenticatedException && signature.credentials() != null) {
+            return Statuses.WRONG_PASSWORD;
+        }
+        Status status = super.statusOf(cause);
+        return writes && status.equals(Statuses.TIMED_OUT) ? Statuses.WRITE_TIMED_OUT : status;
+    }
+
+    @Override
+    void onEnd() {
+        if (lasting != null) {
+            lasting.cancel(false);
+        }
+    }
+
+    /** Runs a {@link Call.Unary}. */
+    static final class Unary<Q extends Message> extends RunningRequest<Q> {
+
+        private final Call.Unary<Q> call;
+
+        Unary(Context context, Call.Unary<Q> call, Transport transport) {
+            super(context, call.signature(), transport);
+            this.call = call;
+        }
+
+        @Override
+        void answer(Q received) {
+            pass(call.operation().apply(received), received, caller -> call.handler().answer(caller, received),
+                    transport::send);
+        }
+    }
+
+    /** Runs a {@link Call.Download}. */
+    static final class Download<Q extends Message> extends RunningRequest<Q> {
+
+        /** How long a client may read nothing: a source holds what others wait for, such as the one snapshot at a time. */
+        private static final int PATIENCE_SECONDS = 60;
+
+        private final Call.Download<Q> call;
+
+        /** What the source waits for before it makes the next response. */
+        private volatile CompletableFuture<Boolean> taken = new CompletableFuture<>();
+        private volatile boolean ended;
+
+        Download(Context context, Call.Download<Q> call, Transport transport) {
+            super(context, call.signature(), transport);
+            this.call = call;
+        }
+
+        @Override
+        void answer(Q received) {
+            pass(call.operation(), received, caller -> {
+                call.source().send(caller, received, this::sendAndWait);
+                return CompletableFuture.completedFuture(true);
+            }, _ -> {});
+        }
+
+        private void sendAndWait(Message response) {
+            CompletableFuture<Boolean> next = new CompletableFuture<>();
+            taken = next;
+            if (ended) {
+                throw new CancellationException("the client has gone");
+            }
+            execute(() -> {
+                transport.send(response);
+                onReady();
+            });
+            if (!next.completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS).join()) {
+                throw new EtcdException(Status.Code.ABORTED,
+                        "roster: the client has read nothing for " + PATIENCE_SECONDS + " s");
+            }
+        }
+
+        @Override
+        void onReady() {
+            if (transport.isReady()) {
+                taken.complete(true);
+            }
+        }
+
+        @Override
+        void onEnd() {
+            super.onEnd();
+            ended = true;
+            taken.cancel(false);
+        }
+    }
+}

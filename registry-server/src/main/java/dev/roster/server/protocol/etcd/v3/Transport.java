@@ -1,0 +1,31 @@
+package dev.roster.server.protocol.etcd.v3;
+
+import com.google.protobuf.Message;
+import dev.roster.server.protocol.Peer;
+import dev.roster.server.security.Credentials;
+import io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/** What carries one call, gRPC or the gateway. For the thread of the connection only. */
+interface Transport {
+
+    Peer peer();
+
+    /** Returns those that came beside the request. */
+    @Nullable
+    Credentials credentials();
+
+    /** Tells whether the client would rather fail than wait at a member without a leader ({@code hasleader}). */
+    boolean requiresLeader();
+
+    /** Asks for one more request, which may be delivered before this returns. */
+    void request();
+
+    /** Tells whether a response would go out without piling up. */
+    boolean isReady();
+
+    void send(Message response);
+
+    /** Ends the call. Nothing is sent after it. */
+    void close(Status status);
+}
