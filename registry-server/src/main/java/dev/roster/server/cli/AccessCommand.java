@@ -95,6 +95,8 @@ final class AccessCommand {
             @Option(names = "--items", paramLabel = "N", description = "Most items of configuration.") @Nullable Integer items,
             @Option(names = "--streams", paramLabel = "N", description = "Most streams that follow something in it, at each member.") @Nullable Integer streams,
             @Option(names = "--requests", paramLabel = "N", description = "Most requests that are worked on at the same time, at each member.") @Nullable Integer requests,
+            @Option(names = "--keys", paramLabel = "N", description = "Most keys of all its trees together.") @Nullable Integer keys,
+            @Option(names = "--key-bytes", paramLabel = "N", description = "Most bytes of these keys and their values.") @Nullable Long keyBytes,
             @Option(names = "--lift", description = "Lifts all other limits.") boolean lift)
             throws IOException, Refused {
         String path = path(namespace) + "/quota";
@@ -106,17 +108,20 @@ final class AccessCommand {
         }
         Quota wanted = new Quota(instances == null ? before.instances() : instances,
                 items == null ? before.items() : items, streams == null ? before.streams() : streams,
-                requests == null ? before.requests() : requests);
+                requests == null ? before.requests() : requests, keys == null ? before.keys() : keys,
+                keyBytes == null ? before.keyBytes() : keyBytes);
         if (lift || !wanted.equals(before)) {
             try (InputStream answer = server.call("PUT", path, JSON.writeValueAsString(wanted))) {
                 wanted = JSON.readValue(answer.readAllBytes(), Quota.class);
             }
         }
-        return "instances %s, items %s, streams %s, requests %s".formatted(limit(wanted.instances()),
-                limit(wanted.items()), limit(wanted.streams()), limit(wanted.requests()));
+        return "instances %s, items %s, streams %s, requests %s, keys %s, key bytes %s".formatted(
+                limit(wanted.instances()),
+                limit(wanted.items()), limit(wanted.streams()), limit(wanted.requests()), limit(wanted.keys()),
+                limit(wanted.keyBytes()));
     }
 
-    private static String limit(@Nullable Integer limit) {
+    private static String limit(@Nullable Number limit) {
         return limit == null ? "without limit" : limit.toString();
     }
 

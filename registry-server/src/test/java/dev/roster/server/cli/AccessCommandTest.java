@@ -60,11 +60,14 @@ class AccessCommandTest extends ServerTest {
     void limitsWhatANamespaceMayHave() {
         assertThat(run("access", "quota", "cli-limits")).isZero();
         assertThat(said()).startsWith("instances without limit, items without limit");
-        assertThat(run("access", "quota", "cli-limits", "--items=5", "--streams=7")).isZero();
+        assertThat(run("access", "quota", "cli-limits", "--items=5", "--streams=7", "--keys=8", "--key-bytes=900"))
+                .isZero();
         assertThat(run("access", "quota", "cli-limits", "--items=6")).isZero();
-        assertThat(said()).isEqualTo("instances without limit, items 6, streams 7, requests without limit");
+        assertThat(said()).isEqualTo(
+                "instances without limit, items 6, streams 7, requests without limit, keys 8, key bytes 900");
         assertThat(run("access", "quota", "cli-limits", "--lift", "--requests=9")).isZero();
-        assertThat(said()).isEqualTo("instances without limit, items without limit, streams without limit, requests 9");
+        assertThat(said()).isEqualTo(
+                "instances without limit, items without limit, streams without limit, requests 9, keys without limit, key bytes without limit");
         assertThat(run("access", "quota", "cli-limits", "--items=0")).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("items", "1 or more");
     }
