@@ -1,9 +1,14 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.cluster.Backups;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.Keys;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.ClientUrls;
 import dev.roster.server.protocol.Gates;
 import dev.roster.server.protocol.Protocol;
@@ -11,18 +16,27 @@ import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdUsers;
 import dev.roster.server.protocol.etcd.EtcdUsers.SignIn;
+import dev.roster.server.protocol.etcd.v3.EtcdService;
+import dev.roster.server.protocol.etcd.v3.Headers;
+import dev.roster.server.protocol.etcd.v3.admin.Alarms;
+import dev.roster.server.protocol.etcd.v3.admin.AuthService;
+import dev.roster.server.protocol.etcd.v3.admin.ClusterService;
+import dev.roster.server.protocol.etcd.v3.admin.MaintenanceService;
+import dev.roster.server.protocol.etcd.v3.admin.SnapshotService;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Tickets;
 import dev.roster.server.security.Users;
+import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Members, users and roles as etcd's clients know them. */
+/** Members, users and roles as etcd's clients know them, and the services of its API v3 that administer. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.ETCD)
 class EtcdAdminConfiguration {
@@ -52,5 +66,27 @@ class EtcdAdminConfiguration {
             ProtocolProperties protocols) {
         SignIn withSecurity = protocols.anonymousRole() == Role.NONE ? SignIn.REQUIRED : SignIn.OPTIONAL;
         return new EtcdUsers(users, roles, fence, roster.security().enabled() ? withSecurity : SignIn.OFF);
+    }
+
+    @Bean
+    EtcdService etcdAuthService(EtcdUsers users, EtcdRoles roles, Tickets tickets, Headers headers) {
+        return new AuthService(users, roles, tickets, headers);
+    }
+
+    @Bean
+    EtcdService etcdClusterService(EtcdMembers members, ReadFence fence, Headers headers) {
+        return new ClusterService(members, fence, headers);
+    }
+
+    @Bean
+    EtcdService etcdMaintenanceService(Gates gates, ClusterView cluster, UsageSurvey survey, Keys keys, KeyQuota quota,
+            Headers headers) {
+        return new MaintenanceService(cluster, survey, new Alarms(cluster, survey, quota::isFull), keys,
+                Tree.keys(gates.of(Protocol.ETCD).namespace()), headers);
+    }
+
+    @Bean
+    EtcdService etcdSnapshotService(Backups backups, DataDirectory data, UsageSurvey survey) {
+        return new SnapshotService(backups, data.scratch("etcd"), () -> survey.own().state().used());
     }
 }

@@ -28,6 +28,11 @@ public final class UsageSurvey {
         peers.answer(SUBJECT, _ -> own.get().encode());
     }
 
+    /** Returns what this member says. */
+    public Usage own() {
+        return own.get();
+    }
+
     /**
      * Returns what the members say, ordered by id, within two seconds. Those that are known to be away are not waited for; they
      * are left out, like those that do not know the question.

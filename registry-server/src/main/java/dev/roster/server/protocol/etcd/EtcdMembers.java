@@ -22,6 +22,9 @@ import java.util.regex.Pattern;
 /** Roster's members as etcd's. Changes are for admins of the whole server. May be used by any thread; methods wait. */
 public final class EtcdMembers {
 
+    /** The release of etcd that members answer like. Clients choose calls and paths by it, so it is not Roster's own. */
+    public static final String VERSION = "3.4.23";
+
     private static final Pattern URL = Pattern.compile("(https?|unixs?)://[^/\\s]+:\\d+");
 
     private final ClusterView cluster;

@@ -1,0 +1,69 @@
+package dev.roster.server.protocol.etcd.v3.admin;
+
+import dev.roster.etcd.AlarmRequest;
+import dev.roster.etcd.AlarmResponse;
+import dev.roster.etcd.MemberAlarm;
+import dev.roster.etcd.MemberAlarm.Cause;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.UsageSurvey;
+import dev.roster.server.cluster.UsageSurvey.Usage;
+import dev.roster.server.protocol.etcd.AdminException;
+import dev.roster.server.protocol.etcd.Ids;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Which members refuse new keys for lack of room. Unlike etcd's, these alarms are measured and not stored: they end by themselves, and nobody
+ * can raise or silence one. There is none for corruption, since a member stops at damaged data.
+ */
+public final class Alarms {
+
+    private final ClusterView cluster;
+    private final UsageSurvey survey;
+    private final BooleanSupplier storeIsFull;
+
+    /**
+     * Makes it.
+     *
+     * @param storeIsFull whether the store has no room for keys, which is so on all members or on none
+     */
+    public Alarms(ClusterView cluster, UsageSurvey survey, BooleanSupplier storeIsFull) {
+        this.cluster = cluster;
+        this.survey = survey;
+        this.storeIsFull = storeIsFull;
+    }
+
+    /** Tells whether a member has the alarm NOSPACE. */
+    boolean lacksSpace(Usage usage) {
+        return usage.diskFull() || storeIsFull.getAsBoolean();
+    }
+
+    /** Answers the call Alarm, for which it asks the other members. */
+    AlarmResponse answer(Caller caller, AlarmRequest request) {
+        if (request.getAction() == AlarmRequest.Action.GET) {
+            return AlarmResponse.newBuilder().addAllAlarms(raised(request.getAlarm())).build();
+        }
+        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        if (request.getAction() != AlarmRequest.Action.DEACTIVATE) {
+            throw AdminException.unsupported("alarms tell what members measure, and cannot be raised by hand");
+        }
+        if (raised(request.getAlarm()).stream().anyMatch(alarm -> alarm.getMemberID() == request.getMemberID())) {
+            throw AdminException.unsupported(
+                    "there is still no space; delete keys or make room on the disk, and the alarm ends by itself");
+        }
+        return AlarmResponse.getDefaultInstance();
+    }
+
+    private List<MemberAlarm> raised(Cause wanted) {
+        if (wanted != Cause.NONE && wanted != Cause.NOSPACE) {
+            return List.of();
+        }
+        return survey.ask(cluster.state()).entrySet().stream().filter(member -> lacksSpace(member.getValue()))
+                .map(member -> MemberAlarm.newBuilder().setMemberID(Ids.member(member.getKey())).setAlarm(Cause.NOSPACE)
+                        .build())
+                .toList();
+    }
+}
