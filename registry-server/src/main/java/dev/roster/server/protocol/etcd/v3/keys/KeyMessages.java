@@ -2,12 +2,12 @@ package dev.roster.server.protocol.etcd.v3.keys;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.roster.api.kv.KeyText;
 import dev.roster.etcd.KeyValuePair;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.protocol.etcd.v3.EtcdException;
 import dev.roster.server.protocol.etcd.v3.Statuses;
-import dev.roster.server.security.KeyNames;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -34,7 +34,7 @@ public final class KeyMessages {
         }
         if (key.size() > Key.MAX_BYTES) {
             throw new InvalidArgumentException("key", key.size() + " bytes",
-                    "1 to " + KeyLimits.MAX_KEY_BYTES + " bytes");
+                    "at most " + KeyLimits.MAX_KEY_BYTES + " bytes");
         }
         return Key.of(key.asReadOnlyByteBuffer());
     }
@@ -77,6 +77,6 @@ public final class KeyMessages {
         if (key.size() > AUDITED_BYTES) {
             return shown(key.substring(0, AUDITED_BYTES)) + "…";
         }
-        return key.isEmpty() ? "" : KeyNames.of(key(key));
+        return KeyText.of(key.toByteArray());
     }
 }
