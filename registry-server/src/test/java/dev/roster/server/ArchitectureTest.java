@@ -281,7 +281,8 @@ class ArchitectureTest {
     void theGroundOfProtocolsKnowsNoneOfThemAndNoFeature() {
         check(classes().that().resideInAPackage(in("protocol")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in("protocol"), in("argument"), in("security"), in("web"), "io.micrometer.core.."))
+                        platformAnd(in("protocol"), in("argument"), in("cluster"), in("security"), in("web"),
+                                "io.micrometer.core.."))
                 .because("who gets in is decided alike for every protocol and every transport"));
         check(classes().that().resideInAPackage(in("protocol.port")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("protocol"), in("protocol.port"), in("security"), in("web"),
