@@ -6,6 +6,7 @@ import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.codec.BatchMachine;
+import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
@@ -65,6 +66,8 @@ public final class AtomixReplicator implements Replicator {
     private final StateMachine replica;
     private final RaftNode node;
     private final Proposer proposer;
+    private final ReadIndex readIndex;
+    private final ReadBarrier reads;
     private final Silence silence;
     private final LeaseWarden warden;
     private final KeepAliveRelay keepAlives;
@@ -101,11 +104,13 @@ public final class AtomixReplicator implements Replicator {
         };
         CapturedImage images = new CapturedImage();
         StorePrimitiveType types = new StorePrimitiveType(
-                () -> new StoreService(machine, (batch, outcomes) -> proposer().applied(batch, outcomes), images,
+                () -> new StoreService(machine, this::applied, images,
                         unlessClosing));
         this.node = RaftNode.open(config, directory, types, images, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(), new SessionLink(node.client(), types),
                 config.commandTimeout(), System::nanoTime, completions, metrics);
+        this.readIndex = node.newReadIndex();
+        this.reads = new ReadBarrier(readIndex::find, proposer::barrier, completions);
         this.disk = disk;
         this.silence = new Silence(this::readBarrier, System::nanoTime);
         this.warden = new LeaseWarden(replica, proposer::propose, silence, System::nanoTime, holdBack, meters);
@@ -180,6 +185,7 @@ public final class AtomixReplicator implements Replicator {
     private void begin() {
         node.onRoleChange(this::onRole);
         node.onLeaderChange(proposer::leaderChanged);
+        readIndex.open();
         keepAlives.open();
         expiry.open();
         members.open();
@@ -194,8 +200,9 @@ public final class AtomixReplicator implements Replicator {
         var _ = ticker.scheduleAtFixedRate(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Proposer proposer() {
-        return proposer;
+    private void applied(long index, Batch batch, byte[] outcomes) {
+        proposer.applied(batch, outcomes);
+        reads.applied(index);
     }
 
     private void onRole(RaftServer.Role role) {
@@ -221,7 +228,7 @@ public final class AtomixReplicator implements Replicator {
             }
             proposer.tick();
             warden.tick();
-            keepAlives.tick();
+            reads.tick();
             node.askForVote(members::change);
             if (node.abstains() && !proposing) {
                 regainVote();
@@ -268,9 +275,11 @@ public final class AtomixReplicator implements Replicator {
     @Override
     public CompletableFuture<Void> readBarrier() {
         // Alone, this member has applied everything before it acknowledges it: there is nobody else to ask.
-        return config.isStandalone() && node.hasCaughtUp() && !closing
-                ? CompletableFuture.completedFuture(null)
-                : proposer.barrier();
+        if (config.isStandalone() && node.hasCaughtUp() && !closing) {
+            return CompletableFuture.completedFuture(null);
+        }
+        // A barrier comes after what this member has proposed before, and shares the batch of what it proposes next.
+        return proposer.hasCommands() || !node.hasCaughtUp() ? proposer.barrier() : reads.next();
     }
 
     /** Completes when all that was in the log before is applied here, whether it was known to be committed or not. */
@@ -440,7 +449,7 @@ public final class AtomixReplicator implements Replicator {
         closing = true;
         ticker.shutdownNow();
         pulse.shutdownNow();
-        keepAlives.close();
+        reads.close();
         proposer.close();
         node.close();
         completions.shutdown();

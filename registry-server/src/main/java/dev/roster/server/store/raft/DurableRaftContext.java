@@ -5,7 +5,9 @@ import io.atomix.cluster.ClusterMembershipService;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.PrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
+import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.ConfigureRequest;
@@ -15,11 +17,11 @@ import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
 import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.protocols.raft.storage.system.Configuration;
-import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.utils.concurrent.ThreadContextFactory;
@@ -39,10 +41,10 @@ import org.jspecify.annotations.Nullable;
  * what it forgets when it cuts the log there is the {@link GuardedLogWriter}, for the end of the log the
  * {@link HighWaterMark}, for snapshots the {@link SyncedSnapshotStore}, for the order of commands {@link SequencedSessions}.
  *
- * <p>Used by the Raft thread only, but for the constructor. Atomix's constructor already asks for log and writer, so that
+ * <p>Used by the Raft thread only, but for the constructor and what a {@link ReadIndex} asks. Atomix's constructor already asks for log and writer, so that
  * these are made when they are first asked for.
  */
-final class DurableRaftContext extends RaftContext {
+final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     private static final Field CONFIGURATION = configurationField();
 
@@ -56,6 +58,7 @@ final class DurableRaftContext extends RaftContext {
     private final Set<MemberId> abstaining = ConcurrentHashMap.newKeySet();
     private @Nullable Indexed<RaftLogEntry> lastSynced;
     private volatile boolean ending;
+    private volatile Appended lastBatch = new Appended(ReadIndex.UNKNOWN, 0);
     private long lastSegment;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
@@ -234,6 +237,38 @@ final class DurableRaftContext extends RaftContext {
         return list == null || list.index() > getCommitIndex() ? 0 : list.index();
     }
 
+    /** Where a batch stands that this member has appended as the leader. */
+    private record Appended(long term, long index) {}
+
+    @Override
+    public @Nullable MemberId knownLeader() {
+        RaftMember leader = getLeader();
+        return leader == null ? null : leader.memberId();
+    }
+
+    @Override
+    public long vouchedTerm() {
+        return abstention.isOn() ? ReadIndex.UNKNOWN : getTerm();
+    }
+
+    @Override
+    public boolean isWorthAsking(MemberId member) {
+        RaftMemberContext known = getCluster().getMemberState(member);
+        return known != null && known.getFailureCount() == 0;
+    }
+
+    @Override
+    public ReadIndex.@Nullable Leadership leadership() {
+        Appended last = lastBatch;
+        Configuration list = getCluster().getConfiguration();
+        if (getRole() != RaftServer.Role.LEADER || list == null
+                || list.index() > Math.min(getCommitIndex(), last.index()) || last.term() != getTerm()) {
+            return null;
+        }
+        return new ReadIndex.Leadership(last.term(), last.index(), list.members().stream()
+                .filter(member -> member.getType() == RaftMember.Type.ACTIVE).map(RaftMember::memberId).toList());
+    }
+
     /** Ceases to lead, or to stand for election, if another member has a later term. On the Raft thread. */
     void giveWay(long term) {
         if (term > getTerm() && (getRole() == RaftServer.Role.LEADER || getRole() == RaftServer.Role.CANDIDATE)) {
@@ -350,6 +385,9 @@ final class DurableRaftContext extends RaftContext {
                 configurations.latest().ifPresent(this::apply);
             } else {
                 memberLog().tail().add(entry);
+            }
+            if (getRole() == RaftServer.Role.LEADER && entry.entry() instanceof CommandEntry) {
+                lastBatch = new Appended(entry.entry().term(), entry.index());
             }
             if (getRole() == RaftServer.Role.LEADER && !getCluster().getRemoteMemberStates().isEmpty()) {
                 // Once it is on its way to the others: they and this member sync it at the same time.

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Brings keep-alives, and questions how long a lease has to live, to the leader, whichever member they reach. They are
- * answered from the leader's memory after a {@link PacedBarrier}: when this replica shows what comes after the
+ * answered from the leader's memory after a {@link ReadBarrier}: when this replica shows what comes after the
  * keep-alive, and in it no claim of a later leader, then a later leader begins to judge after the keep-alive, and gives the
  * lease a full period from then. Without it, one that has been replaced and does not know would promise what the other does not
  * keep.
@@ -27,7 +27,7 @@ final class KeepAliveRelay {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final LeaseWarden warden;
-    private final PacedBarrier confirmations;
+    private final Supplier<CompletableFuture<Void>> barrier;
     private final LeaderCall keepAlives;
     private final LeaderCall questions;
 
@@ -38,7 +38,7 @@ final class KeepAliveRelay {
      */
     KeepAliveRelay(LeaderCall.Peers peers, LeaseWarden warden, Supplier<CompletableFuture<Void>> barrier) {
         this.warden = warden;
-        this.confirmations = new PacedBarrier(barrier);
+        this.barrier = barrier;
         this.keepAlives = new LeaderCall(peers, "lease/keep-alive",
                 ids -> renew(decode(ids)).thenApply(KeepAliveRelay::encode));
         this.questions = new LeaderCall(peers, "lease/time-to-live", this::tellRemaining);
@@ -48,16 +48,6 @@ final class KeepAliveRelay {
     void open() {
         keepAlives.open();
         questions.open();
-    }
-
-    /** Sends on what waits. To be called a few times a second. */
-    void tick() {
-        confirmations.tick();
-    }
-
-    /** Leaves nobody waiting. */
-    void close() {
-        confirmations.close();
     }
 
     /** Gives leases a full period, and returns those that do not exist. */
@@ -74,7 +64,7 @@ final class KeepAliveRelay {
 
     private CompletableFuture<Set<LeaseId>> renew(Collection<LeaseId> ids) {
         List<LeaseId> unknown = warden.renew(ids);
-        return confirmations.next().thenApply(shown -> {
+        return barrier.get().thenApply(shown -> {
             // Another member may have acknowledged a grant that this replica had not applied yet.
             Set<LeaseId> gone = new HashSet<>(warden.renew(unknown));
             checkLeading();
@@ -84,7 +74,7 @@ final class KeepAliveRelay {
 
     private CompletableFuture<byte[]> tellRemaining(byte[] question) {
         LeaseId id = new LeaseId(ByteBuffer.wrap(question).getLong());
-        return confirmations.next().thenApply(shown -> {
+        return barrier.get().thenApply(shown -> {
             checkLeading();
             return encode(warden.remaining(id));
         });

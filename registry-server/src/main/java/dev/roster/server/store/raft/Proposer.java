@@ -113,6 +113,17 @@ final class Proposer implements AutoCloseable {
         return pending.barrier;
     }
 
+    /** Tells whether a command waits or is under way. */
+    boolean hasCommands() {
+        lock.lock();
+        try {
+            return queuedBytes > 0 || flights.values().stream().flatMap(flight -> flight.commands.stream())
+                    .anyMatch(pending -> pending.command != null);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void enqueue(Pending pending) {
         lock.lock();
         try {

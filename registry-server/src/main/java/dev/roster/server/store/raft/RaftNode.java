@@ -355,8 +355,11 @@ final class RaftNode implements AutoCloseable {
     /** Returns who leads as far as this member knows, or null. */
     @Nullable
     MemberId leader() {
-        var leader = raft.getLeader();
-        return leader == null ? null : leader.memberId();
+        return raft.knownLeader();
+    }
+
+    ReadIndex newReadIndex() {
+        return new ReadIndex(raft.localMemberId(), raft, scope);
     }
 
     long lastApplied() {

@@ -50,7 +50,7 @@ final class StoreService implements PrimitiveService {
             Batch batch = CommandCodec.decodeBatch(commit.value());
             Instant time = Instant.ofEpochMilli(commit.wallClockTime().unixTimestamp());
             byte[] outcomes = machine.apply(time, batch);
-            listener.applied(batch, outcomes);
+            listener.applied(commit.index(), batch, outcomes);
             return DONE;
         } catch (RuntimeException | Error e) {
             fatal.fatal("Log entry " + commit.index()
@@ -113,8 +113,9 @@ final class StoreService implements PrimitiveService {
         /**
          * Called by the thread that applies; must return at once.
          *
+         * @param index of its entry in the log
          * @param outcomes for {@link CommandCodec#decodeOutcomes}; none when they are forgotten
          */
-        void applied(Batch batch, byte[] outcomes);
+        void applied(long index, Batch batch, byte[] outcomes);
     }
 }

@@ -150,7 +150,7 @@ class ConcurrentSnapshotTest {
     }
 
     private StorePrimitiveType type() {
-        return new StorePrimitiveType(() -> new StoreService(machine, (batch, outcomes) -> {}, captured,
+        return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
                 (message, cause) -> {
                     throw new AssertionError(message, cause);
                 }));

@@ -126,6 +126,40 @@ class RaftSimulationTest {
         checkReplicas();
     }
 
+    /** Members that write put their reads into the log, too. Here those who read are idle. */
+    @Test
+    void idleMembersReadWithoutTheLogUnlessTheyAreCutOff() throws Exception {
+        addresses.forEach(address -> start(address.id()));
+        Key key = Key.of("key");
+        for (int round = 0; round < Integer.getInteger("roster.simulation.cuts", 1); round++) {
+            for (AtomixReplicator member : members.values()) {
+                await("a read without an entry").atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
+                    long before = member.lastApplied();
+                    member.readBarrier().get();
+                    return member.lastApplied() == before;
+                });
+            }
+            String leader = await().until(() -> members.get("m1").leader(), Optional::isPresent).orElseThrow();
+            MemberAddress victim = addresses.stream().filter(one -> one.id().equals(leader)).findFirst().orElseThrow();
+            others(victim).forEach(other -> cut(victim, other, true));
+
+            Future<Void> stale = members.get(leader).readBarrier();
+
+            List<ReplicatedStore> rest = others(victim).stream()
+                    .map(other -> new ReplicatedStore(members.get(other.id()), watches)).toList();
+            for (int i = 0; i < 20; i++) {
+                write(rest.get(i % 2), key, "round " + round + " write " + i, false);
+                read(rest.get(1 - i % 2), key);
+            }
+            assertThat(stale).failsWithin(HUNG).withThrowableThat().withCauseInstanceOf(StoreException.class);
+            network.heal();
+            read(new ReplicatedStore(members.get(leader), watches), key);
+        }
+        assertThat(acknowledged).isNotEmpty();
+        assertThat(violations).isEmpty();
+        assertThat(fatalities).isEmpty();
+    }
+
     private void report(List<String> faults) {
         System.out.printf(
                 "roster.simulation.seed=%d: %d faults, %d writes acknowledged, %d unknown, %d refused, %d reads; %d violations%n",

@@ -135,7 +135,7 @@ class StoreServiceTest {
     }
 
     private StoreService service(BatchMachine machine) {
-        return new StoreService(machine, (batch, outcomes) -> applied.add(batch), images,
+        return new StoreService(machine, (index, batch, outcomes) -> applied.add(batch), images,
                 (message, cause) -> fatal.add(message));
     }
 

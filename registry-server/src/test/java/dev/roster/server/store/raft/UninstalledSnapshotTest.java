@@ -179,7 +179,7 @@ class UninstalledSnapshotTest {
     }
 
     private StorePrimitiveType type() {
-        return new StorePrimitiveType(() -> new StoreService(machine, (batch, outcomes) -> {}, captured,
+        return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
                 (message, cause) -> {
                     throw new AssertionError(message, cause);
                 }));
