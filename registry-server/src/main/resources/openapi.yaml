@@ -4858,8 +4858,8 @@ paths:
                 origin: member-1, member-2
                 backupRevision: 42
                 backupTime: '2026-11-20T10:00:00Z'
-                inBackup: {services: 3, instances: 9, items: 5, users: 2}
-                inCluster: {services: 4, instances: 11, items: 5, users: 2}
+                inBackup: {services: 3, instances: 9, items: 5, users: 2, keys: 263}
+                inCluster: {services: 4, instances: 11, items: 5, users: 2, keys: 270}
                 hasCaller: true
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -8486,12 +8486,13 @@ components:
 
     Inventory:
       type: object
-      required: [services, instances, items, users]
+      required: [services, instances, items, users, keys]
       properties:
         services: {type: integer, format: int64}
         instances: {type: integer, format: int64}
         items: {type: integer, format: int64, description: Items of configuration that are not deleted}
         users: {type: integer, format: int64}
+        keys: {type: integer, format: int64, description: Keys of all trees}
 
     RestoreResult:
       type: object

@@ -7,5 +7,6 @@ package dev.roster.api.cluster;
  * @param instances their instances
  * @param items items of configuration that are not deleted
  * @param users users whose password Roster keeps
+ * @param keys keys of all trees
  */
-public record Inventory(long services, long instances, long items, long users) {}
+public record Inventory(long services, long instances, long items, long users, long keys) {}

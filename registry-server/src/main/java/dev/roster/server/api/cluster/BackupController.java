@@ -113,7 +113,7 @@ final class BackupController {
     }
 
     private static Inventory inventory(KeyCensus census) {
-        return new Inventory(census.services(), census.instances(), census.items(), census.users());
+        return new Inventory(census.services(), census.instances(), census.items(), census.users(), census.keys());
     }
 
     private static ProblemException busy() {
