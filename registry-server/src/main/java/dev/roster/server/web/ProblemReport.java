@@ -68,10 +68,11 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
      * @param path still percent-encoded
      */
     public static ProblemReport ofRefusedPath(String path) {
+        String cure = path.contains("/keys/") ? ". Name such a key by /keys/-?key=…" : "";
         return path.contains("//")
-                ? of(ProblemKind.MALFORMED_REQUEST, "The path has an empty segment, where a name belongs")
+                ? of(ProblemKind.MALFORMED_REQUEST, "The path has an empty segment, where a name belongs" + cure)
                         .withViolation("path", path, "names of at least 1 character between slashes")
-                : of(ProblemKind.MALFORMED_REQUEST, "The path or a header has characters that are not accepted");
+                : of(ProblemKind.MALFORMED_REQUEST, "The path or a header has characters that are not accepted" + cure);
     }
 
     /** Adds an invalid field; a long value is cut. */

@@ -18,6 +18,7 @@ import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.temporal.ChronoUnit;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +40,7 @@ final class KeyLeaseController {
         this.fence = fence;
     }
 
-    @PostMapping
+    @PostMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.APPLICATION)
     @Audited("key.grant-lease")
     ResponseEntity<KeyLease> grant(Caller caller, @PathVariable String namespace, @RequestParam String ttl) {

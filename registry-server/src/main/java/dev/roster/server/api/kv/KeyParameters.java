@@ -45,6 +45,9 @@ final class KeyParameters {
         if (parameter != null && !rest.equals(ELSEWHERE)) {
             throw ProblemException.invalidArgument("key", parameter, "this parameter only with the path /keys/-");
         }
+        if (rest.isEmpty()) {
+            throw ProblemException.invalidArgument("key", null, "a key after /keys/; GET /keys lists them");
+        }
         return KeyRecords.key("key", parameter == null ? rest : parameter);
     }
 

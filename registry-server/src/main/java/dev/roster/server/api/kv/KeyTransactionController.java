@@ -40,7 +40,7 @@ final class KeyTransactionController {
     }
 
     /** One that only reads is for readers too, and like other reads has no entry in the audit log. */
-    @PostMapping(path = "/api/v1/namespaces/{namespace}/key-transactions", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @PostMapping(path = "/api/v1/namespaces/{namespace}/key-transactions", consumes = MediaType.APPLICATION_JSON_VALUE, produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
     @Audited("key.transaction")
     KeyTransactionResult transact(Caller caller, @PathVariable String namespace,

@@ -49,9 +49,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Puts and deletes keys. */
+/** Puts and deletes keys. It says what it produces, so that who accepts no JSON is refused before the change and not after it. */
 @RestController
-@RequestMapping("/api/v1/namespaces/{namespace}/keys")
+@RequestMapping(path = "/api/v1/namespaces/{namespace}/keys", produces = MediaType.APPLICATION_JSON_VALUE)
 final class KeyWriteController {
     private static final String KEEP_LEASE = "keep";
     private static final String SLASH = "/";

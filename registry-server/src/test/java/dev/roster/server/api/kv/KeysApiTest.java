@@ -46,6 +46,20 @@ class KeysApiTest extends KeysOnServer {
     }
 
     @Test
+    void saysHowToNameAKeyThatNoPathCarries() {
+        for (String path : List.of("keys//a", "keys/a;b", "keys/a/../b")) {
+            assertThat(problem(put(path, "1")).detail()).contains("/keys/-?key=");
+        }
+        assertThat(names("keys")).isEmpty();
+    }
+
+    @Test
+    void changesNothingForWhoAcceptsNoJson() {
+        assertThat(put("keys/a", "1", "Accept", "text/plain").statusCode()).isEqualTo(406);
+        assertThat(names("keys")).isEmpty();
+    }
+
+    @Test
     void comparesAndSetsByEntityTag() {
         assertThat(put("keys/a", "0", "If-Match", "*").statusCode()).isEqualTo(412);
         String first = tag(put("keys/a", "1", "If-None-Match", "*"));
