@@ -42,7 +42,7 @@ public final class BodyBudget {
     }
 
     /** Returns the memory that one body can take at most. */
-    long most() {
+    public long most() {
         return large.size;
     }
 

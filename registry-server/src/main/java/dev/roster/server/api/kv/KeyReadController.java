@@ -7,6 +7,7 @@ import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.api.wire.KeyRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
@@ -79,7 +80,7 @@ final class KeyReadController {
         Revision at = await(options, KeyParameters.revision(query.revision()));
         RevisionHeader.set(response, at.value());
         KeyValue found = browser.find(caller, tree, key, at).orElseThrow(() -> KeyProblems.noKey(tree, key));
-        budget.take(Stream.of(found), valueBytes);
+        budget.take(caller, Stream.of(found), valueBytes);
         ResponseEntity.BodyBuilder answer = ResponseEntity.ok().eTag(KeyConditions.tag(found));
         return raw
                 ? answer.contentType(MediaType.APPLICATION_OCTET_STREAM).body(found.value().toBytes())
@@ -102,7 +103,7 @@ final class KeyReadController {
         Long count = counted ? browser.count(caller, tree, listing.prefix(), page.revision()) : null;
 
         List<KeyValue> keys = page.entries().stream().map(KeyPage.Entry::key).filter(Objects::nonNull).toList();
-        budget.take(keys.stream(), valueBytes);
+        budget.take(caller, keys.stream(), valueBytes);
         List<KeyDirectory> directories = page.entries().stream().filter(entry -> entry.key() == null)
                 .map(entry -> new KeyDirectory(KeyRecords.text(entry.name()), entry.count(), entry.modified().value()))
                 .toList();
@@ -122,7 +123,7 @@ final class KeyReadController {
         Revision before = new Revision(cursor == null ? revision + 1 : KeyParameters.number("cursor", cursor.after()));
         History history = browser.history(caller, tree, KeyRecords.key("key", key), before, page.limit());
 
-        budget.take(history.changes().stream().map(change -> change.events().getFirst().current())
+        budget.take(caller, history.changes().stream().map(change -> change.events().getFirst().current())
                 .filter(Objects::nonNull), valueBytes);
         List<KeyChange> changes = history.changes().stream().map(change -> KeyRecords.change(tree.namespace(),
                 change.revision().value(), change.events().getFirst(), valueBytes)).toList();

@@ -3,6 +3,7 @@ package dev.roster.server.api.kv;
 import dev.roster.api.kv.KeyTransactionRequest;
 import dev.roster.api.kv.KeyTransactionResult;
 import dev.roster.api.kv.KeyTransactionResult.KeyOperationResult;
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.api.wire.KeyRecords;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.security.AuditContext;
@@ -52,15 +53,15 @@ final class KeyTransactionController {
         }
         TxnResult result = KeyProblems.awaitLeased(() -> keys.commit(caller, KeyParameters.tree(namespace), txn));
         RevisionHeader.set(response, result.revision().value());
-        takeRoom(result);
+        takeRoom(caller, result);
         return new KeyTransactionResult(result.revision().value(), result.succeeded(),
                 result.results().stream().map(KeyTransactionController::told).toList());
     }
 
     /** What has changed something must not look refused, or it would be sent again. */
-    private void takeRoom(TxnResult result) {
+    private void takeRoom(Caller caller, TxnResult result) {
         try {
-            budget.take(result.results().stream()
+            budget.take(caller, result.results().stream()
                     .flatMap(one -> one instanceof KeysFound found ? found.keys().stream() : Stream.empty()),
                     KeyRecords.WHOLE);
         } catch (ProblemException e) {

@@ -1,10 +1,12 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.ChangeListener;
 import dev.roster.server.feed.ChangeFeed.Subscription;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ final class PacedSubscription implements Subscription {
     private static final Logger log = LoggerFactory.getLogger(PacedSubscription.class);
 
     private final WatchStream stream;
+    private final AnswerBudget budget;
     private final Source source;
     private volatile Leg leg = new Leg();
     private volatile boolean closed;
@@ -27,14 +30,15 @@ final class PacedSubscription implements Subscription {
         Subscription follow(long after, ChangeListener listener);
     }
 
-    private PacedSubscription(WatchStream stream, Source source) {
+    private PacedSubscription(WatchStream stream, AnswerBudget budget, Source source) {
         this.stream = stream;
+        this.budget = budget;
         this.source = source;
     }
 
     /** Begins after a revision, or throws what the source does. */
-    static Subscription begin(WatchStream stream, Source source, long after) {
-        PacedSubscription paced = new PacedSubscription(stream, source);
+    static Subscription begin(WatchStream stream, AnswerBudget budget, Source source, long after) {
+        PacedSubscription paced = new PacedSubscription(stream, budget, source);
         paced.leg.begin(after);
         return paced;
     }
@@ -87,9 +91,14 @@ final class PacedSubscription implements Subscription {
         @Override
         public void onChange(Change change) {
             long before = change.revision() - 1;
-            if (!over && !stream.offer(change)) {
+            try {
+                if (!over && !stream.offer(change, budget)) {
+                    end();
+                    stream.whenDrained(() -> resume(before));
+                }
+            } catch (ProblemException e) {
                 end();
-                stream.whenDrained(() -> resume(before));
+                stream.starve();
             }
         }
 

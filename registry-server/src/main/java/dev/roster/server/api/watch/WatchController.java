@@ -1,6 +1,7 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.api.watch.WatchRequest;
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
@@ -56,9 +57,11 @@ final class WatchController {
     private final Subscribers subscribers;
     private final Reauthorization reauthorization;
     private final NamespaceLoad load;
+    private final AnswerBudget budget;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
-            Subscribers subscribers, Reauthorization reauthorization, Shares shares) {
+            Subscribers subscribers, Reauthorization reauthorization, Shares shares, AnswerBudget budget) {
+        this.budget = budget;
         this.load = shares.namespaceStreams();
         this.feed = feed;
         this.fence = fence;
@@ -128,7 +131,12 @@ final class WatchController {
         }
         Snapshot snapshot = feed.snapshot(caller, interest);
         WatchRequestReader.checkSize(snapshot, limits.maxSnapshotBytes());
-        stream.add(encoder.snapshot(snapshot, access));
+        byte[] first = encoder.snapshot(snapshot, access);
+        if (interest.keys().isEmpty()) {
+            stream.add(first);
+        } else {
+            stream.offer(first, budget);
+        }
         follow(stream, caller, interest, snapshot.revision());
         return snapshot.revision();
     }
@@ -137,7 +145,7 @@ final class WatchController {
         PacedSubscription.Source source = (after, listener) -> feed.follow(caller, interest, after, listener);
         stream.follow(interest.keys().isEmpty()
                 ? source.follow(since, stream)
-                : PacedSubscription.begin(stream, source, since));
+                : PacedSubscription.begin(stream, budget, source, since));
     }
 
     private static void connect(WatchStream stream, HttpServletRequest request, HttpServletResponse response)

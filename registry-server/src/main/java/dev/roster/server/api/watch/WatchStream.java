@@ -1,5 +1,6 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemStatus;
 import dev.roster.server.feed.ChangeFeed.Change;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,6 +67,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private volatile boolean open;
     private boolean unflushed;
     private boolean completed;
+    private @Nullable Pending writing;
 
     /** An event that waits. */
     private static final class Pending {
@@ -73,7 +76,15 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         /** What it tells of, if it tells of nothing but items; else empty. */
         private final Set<ItemKey> items;
 
+        /** Gives its memory back, when it has been sent or never will be. */
+        private final Runnable gone;
+
         Pending(byte[] event, Set<ItemKey> items) {
+            this(event, items, () -> {});
+        }
+
+        Pending(byte[] event, Set<ItemKey> items, Runnable gone) {
+            this.gone = gone;
             this.event = event;
             this.items = items;
         }
@@ -148,6 +159,13 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
+    /** Ends the stream because there is no memory for its next event. Its reader resumes, as after any end. */
+    void starve() {
+        streams.dropped();
+        log.debug("The watch of {} is cut off: there is no memory for its next event", reader);
+        end();
+    }
+
     /** Called every second: ends the stream when its time is over. */
     void endIfOver(Instant now) {
         if (!now.isBefore(deadline)) {
@@ -176,10 +194,13 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
             if (last != null) {
                 last.run();
             }
+            List<Pending> unsent;
             synchronized (pending) {
+                unsent = List.copyOf(pending);
                 pending.clear();
                 pendingBytes = 0;
             }
+            unsent.forEach(event -> event.gone.run());
         }
         pump();
     }
@@ -195,11 +216,30 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    /** Adds a change, which is neither held nor ever left out, if there is room for it; tells whether there was. */
-    boolean offer(Change change) {
-        boolean taken = enqueue(new Pending(encoder.change(change, access), Set.of()), Duration.ZERO);
+    /** Offers a change as {@link #offer(byte[], AnswerBudget)} does an event. */
+    boolean offer(Change change, AnswerBudget budget) {
+        return offer(encoder.change(change, access), budget);
+    }
+
+    /**
+     * Adds an event, which is neither held nor ever left out, if little or nothing waits; tells whether it did. For one thread at a
+     * time.
+     *
+     * @throws dev.roster.server.web.ProblemException if it is large, and there is no memory for it
+     */
+    boolean offer(byte[] event, AnswerBudget budget) {
+        synchronized (pending) {
+            if (!pending.isEmpty() && pendingBytes + event.length > AnswerBudget.SMALL_BYTES) {
+                return false;
+            }
+        }
+        Pending offered = new Pending(event, Set.of(), budget.take(reader, event.length));
+        if (!enqueue(offered, Duration.ZERO)) {
+            offered.gone.run();
+            return false;
+        }
         pump();
-        return taken;
+        return true;
     }
 
     /** Takes what is to be done once when all that waits has been sent, unless the stream ends before. */
@@ -301,14 +341,14 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    private byte @Nullable [] dequeue() {
+    private @Nullable Pending dequeue() {
         synchronized (pending) {
             Pending next = held ? null : pending.poll();
             if (next == null) {
                 return null;
             }
             pendingBytes -= next.event.length;
-            return next.event;
+            return next;
         }
     }
 
@@ -347,9 +387,10 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     /** Writes while the connection takes bytes; {@link #onWritePossible} is called when it does so again. */
     private void write(ServletOutputStream output) throws IOException {
         while (open && output.isReady()) {
-            byte[] event = dequeue();
-            if (event != null) {
-                output.write(event);
+            written();
+            writing = dequeue();
+            if (writing != null) {
+                output.write(writing.event);
                 unflushed = true;
             } else if (unflushed) {
                 unflushed = false;
@@ -364,11 +405,19 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
+    private void written() {
+        if (writing != null) {
+            writing.gone.run();
+            writing = null;
+        }
+    }
+
     private void complete(Connection to) {
         if (completed) {
             return;
         }
         completed = true;
+        written();
         try {
             to.context().complete();
         } catch (IllegalStateException e) {

@@ -9,6 +9,7 @@ import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyWritten;
 import dev.roster.api.kv.KeysDeleted;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -17,6 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Keys as curl meets them. */
 class KeysApiTest extends KeysOnServer {
@@ -119,12 +121,14 @@ class KeysApiTest extends KeysOnServer {
     }
 
     @Test
-    void takesValuesUpToTheLimit() {
+    void takesValuesUpToTheLimit(@Autowired MeterRegistry meters) {
         String largest = "x".repeat(1536 * 1024);
 
         assertThat(put("keys/a", largest).statusCode()).isEqualTo(201);
         assertThat(problem(put("keys/a", largest + "x")).detail()).startsWith("value: ");
         assertThat(send(at("keys/a?raw")).body()).hasSameSizeAs(largest);
+        Awaitility.await("the memory of the answer is given back").atMost(PATIENCE)
+                .until(() -> meters.get("roster.bodies.memory").gauge().value() < largest.length());
     }
 
     @Test

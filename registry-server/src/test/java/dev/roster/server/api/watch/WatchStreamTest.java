@@ -3,6 +3,7 @@ package dev.roster.server.api.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Subscription;
@@ -11,14 +12,17 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.Shares;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -44,6 +48,7 @@ class WatchStreamTest {
     private final EventEncoder encoder = EncoderFixture.encoder(JsonMapper.builder().build());
     private final WatchStreams streams = new WatchStreams(LIMITS, Shares.of(1, 1, null, meters), encoder, clock, ticker,
             random, meters);
+    private final AnswerBudget budget = new AnswerBudget(new BodyBudget(100_000, meters));
     private final FakeConnection connection = new FakeConnection();
     private final FakeSubscription subscription = new FakeSubscription();
 
@@ -101,7 +106,7 @@ class WatchStreamTest {
     void tellsALongHistoryOfKeysAsFastAsItIsRead() throws IOException {
         WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
         List<Long> begun = new ArrayList<>();
-        stream.follow(PacedSubscription.begin(stream, (after, listener) -> {
+        stream.follow(PacedSubscription.begin(stream, budget, (after, listener) -> {
             begun.add(after);
             LongStream.rangeClosed(after + 1, 20).forEach(revision -> listener.onChange(deletion(revision)));
             return subscription;
@@ -122,7 +127,7 @@ class WatchStreamTest {
     void endsWhenTheHistoryHasNotWaitedForAReaderOfKeys() throws IOException {
         WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
         stream.sayHowFar();
-        stream.follow(PacedSubscription.begin(stream, (after, listener) -> {
+        stream.follow(PacedSubscription.begin(stream, budget, (after, listener) -> {
             if (after > 0) {
                 throw new RevisionCompactedException(new Revision(9));
             }
@@ -137,6 +142,40 @@ class WatchStreamTest {
 
         assertThat(connection.received()).contains("id: 1").doesNotContain("id: 2");
         assertThat(connection.completions).hasValue(1);
+    }
+
+    @Test
+    void holdsMemoryForALargeEventUntilItIsSentOrTheStreamEnds() throws IOException {
+        Gauge memory = meters.get("roster.bodies.memory").gauge();
+        WatchStream stream = connected();
+        connection.ready(false);
+
+        assertThat(stream.offer(new byte[40_000], budget)).isTrue();
+        assertThat(memory.value()).isEqualTo(40_000);
+        connection.ready(true);
+        assertThat(memory.value()).isZero();
+
+        connection.ready(false);
+        stream.offer(new byte[40_000], budget);
+        stream.end();
+        stream.offer(new byte[40_000], budget);
+        assertThat(memory.value()).isZero();
+    }
+
+    @Test
+    void cutsOffAReaderOfKeysWhoseOtherAnswersTakeUpItsMemory() throws IOException {
+        WatchStream stream = connected();
+        budget.take(stream.reader(), 40_000);
+
+        PacedSubscription.begin(stream, budget, (_, listener) -> {
+            listener.onChange(new ChangeFeed.Change(1, List.of(), List.of(), List.of(),
+                    Collections.nCopies(1000, deletion(1).keys().getFirst())));
+            listener.onChange(deletion(2));
+            return new FakeSubscription();
+        }, 0);
+
+        assertThat(connection.received()).isEmpty();
+        assertCutOff();
     }
 
     private static ChangeFeed.Change deletion(long revision) {
