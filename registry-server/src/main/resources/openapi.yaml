@@ -3651,8 +3651,8 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
-  /api/v1/namespaces/{namespace}/key-leases/{lease}/renewal:
-    post:
+  /api/v1/namespaces/{namespace}/key-leases/{lease}/keep-alive:
+    put:
       operationId: renewKeyLease
       tags: [keys]
       summary: Give a lease its whole time again

@@ -106,8 +106,8 @@ record HttpKeys(Session session, ClientRuntime runtime) implements KeyOperations
 
     @Override
     public Optional<KeyLease> renewLease(String id) {
-        Call.Path path = session.inNamespace().literal("/key-leases").segment("lease", id).literal("/renewal");
-        return session.find(Call.idempotent("POST", path, null), KeyLease.class, Set.of(NO_LEASE));
+        return session.find(ApiCall.put(LEASE + "/keep-alive", session.namespace(), id).call(), KeyLease.class,
+                Set.of(NO_LEASE));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -63,7 +64,7 @@ final class KeyLeaseController {
                 .orElseThrow(() -> KeyProblems.noLease(id));
     }
 
-    @PostMapping("/{lease}/renewal")
+    @PutMapping("/{lease}/keep-alive")
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")
     KeyLease renew(Caller caller, @PathVariable String namespace, @PathVariable String lease) {
