@@ -84,9 +84,15 @@ public final class KeyElections {
         // With a sign, as Go prints it.
         Key key = prefix.concat(Key.of(Long.toString(lease.value(), 16)));
         Operation read = new ReadKeys(KeyRange.of(key), 1);
-        Compare entered = value == null ? Compare.exists(key) : Compare.valueIs(key, value);
-        return keys.commit(caller, tree, new Txn(List.of(entered), List.of(read),
-                List.of(new PutKey(key, value == null ? Value.EMPTY : value, lease, false), read)));
+        Operation put = new PutKey(key, value == null ? Value.EMPTY : value, lease, false);
+        List<Operation> repeat = value == null
+                ? List.of(read)
+                : List.of(new Txn(List.of(Compare.valueIs(key, value)), List.of(), List.of(put)), read);
+        TreeTxn txn = new TreeTxn(caller, tree, new Txn(List.of(Compare.exists(key)), repeat, List.of(put, read)),
+                LeaseId.NONE);
+        // A repeated call leaves the key as it is, so it makes itself known by writing the marker of its lease again.
+        txn.alsoWrite(Compare.exists(LeaseMarker.key(tree, lease)), LeaseMarker.put(tree, lease));
+        return keys.write(txn);
     }
 
     /**
@@ -140,7 +146,7 @@ public final class KeyElections {
         private final Caller caller;
         private final Tree tree;
         private final KeyValue own;
-        private final boolean isNew;
+        private final KeyRange line;
         private final KeyQuery before;
         private final CompletableFuture<Won> won;
         private volatile @Nullable KeyWatch watch;
@@ -149,8 +155,8 @@ public final class KeyElections {
             this.caller = caller;
             this.tree = tree;
             this.own = ((KeysRead) entered.results().getLast()).keys().getFirst();
-            this.isNew = !entered.succeeded() && own.version() == 1;
-            this.before = KeyQuery.of(tree.stored(KeyRange.prefix(prefix))).created(0, own.created().value() - 1)
+            this.line = KeyRange.prefix(prefix);
+            this.before = KeyQuery.of(tree.stored(line)).created(0, own.created().value() - 1)
                     .descending(KeyQuery.Field.CREATED).limit(1);
             this.won = won;
         }
@@ -158,12 +164,27 @@ public final class KeyElections {
         void begin() {
             var _ = won.whenComplete((_, failure) -> {
                 stopWatching();
-                // A call that is repeated and then given up must not take away what the first one has won.
-                if (failure != null && (isNew || !store.view().query(before).keys().isEmpty())) {
-                    var _ = AuditContext.outside(() -> resign(caller, tree, own.key(), own.created().value()));
+                if (failure != null) {
+                    var _ = AuditContext.outside(() -> keys.write(leaving()));
                 }
             });
             wake();
+        }
+
+        /**
+         * Clients repeat a call whose connection has broken, perhaps at another member, and all calls of a lease share the key. None may
+         * delete what another has won: so once a call was repeated, the key goes only while an older one is ahead of it.
+         */
+        private TreeTxn leaving() {
+            long created = own.created().value();
+            List<Compare> same = createdAt(own.key(), created);
+            List<Operation> delete = List.of(new DeleteKeys(own.key()).withoutPrevious());
+            Compare oldest = new Compare(line, Compare.Field.CREATED, Compare.Relation.GREATER, created - 1, null);
+            Txn ifWaiting = Txn.when(same, new Txn(List.of(oldest), List.of(), delete));
+            TreeTxn txn = new TreeTxn(caller, tree, new Txn(same, delete, List.of(ifWaiting)), LeaseId.NONE);
+            txn.alsoCompare(new Compare(KeyRange.of(LeaseMarker.key(tree, own.lease())), Compare.Field.MODIFIED,
+                    Compare.Relation.LESS, created, null));
+            return txn;
         }
 
         private void wake() {
@@ -205,8 +226,8 @@ public final class KeyElections {
             if (ahead.isEmpty()) {
                 won.complete(new Won(tree.relative(present), view.revision()));
             } else {
-                watch = watches.open(caller, tree,
-                        List.of(KeyRange.of(own.key()), KeyRange.of(tree.relative(ahead.getFirst().key()))), view, 0,
+                watch = watches.openForCandidate(caller, tree,
+                        List.of(KeyRange.of(own.key()), KeyRange.of(tree.relative(ahead.getFirst().key()))), view,
                         this::wake);
             }
         }

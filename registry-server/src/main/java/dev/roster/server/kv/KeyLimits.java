@@ -39,7 +39,7 @@ public final class KeyLimits {
     /** Most keys of a lease that is used by somebody with grants on some keys only, since each put then looks at all of them. */
     public static final int MAX_CHECKED_LEASE_KEYS = 10_000;
 
-    /** Most watches of a member, those of waiting candidates included: about 50 MB. */
+    /** Most watches of a member, besides those of waiting candidates: about 50 MB. */
     public static final int MAX_WATCHES = 50_000;
 
     private KeyLimits() {}

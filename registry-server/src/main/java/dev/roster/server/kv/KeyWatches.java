@@ -16,6 +16,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Opens watches of trees, as many as a member may have. */
 public final class KeyWatches {
@@ -25,6 +27,7 @@ public final class KeyWatches {
     private final InstantSource clock;
     private final int most;
     private final Semaphore places;
+    private final AtomicInteger candidates = new AtomicInteger();
 
     /** @param most watches that may be open at a time */
     public KeyWatches(Store store, Reauthorization reauthorization, InstantSource clock, int most,
@@ -34,7 +37,7 @@ public final class KeyWatches {
         this.clock = clock;
         this.most = most;
         this.places = new Semaphore(most);
-        Gauge.builder("roster.keys.watches", places, free -> most - free.availablePermits())
+        Gauge.builder("roster.keys.watches", places, free -> most - free.availablePermits() + candidates.get())
                 .description("Watches of keys by clients of etcd, and candidates that wait").register(meters);
     }
 
@@ -50,22 +53,42 @@ public final class KeyWatches {
         if (start < 0) {
             throw new InvalidArgumentException("revision", start, "0 or more");
         }
-        tree.require(caller, Tree.READ, range);
-        return open(caller, tree, List.of(range), store.view(), start, ready);
+        if (!tree.allows(caller, Tree.READ, range)) {
+            // A client opens all its watches on one stream, which may be older than the grant.
+            tree.require(reauthorization.present(caller), Tree.READ, range);
+        }
+        return open(caller, tree, List.of(range), store.view(), start, ready, this::takePlace);
     }
 
-    /** Opens a watch as if it had been opened at the revision of a view. */
-    KeyWatch open(Caller caller, Tree tree, List<KeyRange> ranges, ReadView view, long start, Runnable ready) {
+    private Runnable takePlace() {
+        if (!places.tryAcquire()) {
+            throw new TooManyWatchesException(most);
+        }
+        return places::release;
+    }
+
+    /**
+     * Opens a watch from the revision of a view. It takes no place, or a client that leaks watches would make everybody's locks fail;
+     * edges bound the calls that wait.
+     */
+    KeyWatch openForCandidate(Caller caller, Tree tree, List<KeyRange> ranges, ReadView view, Runnable ready) {
+        return open(caller, tree, ranges, view, 0, ready, () -> {
+            candidates.incrementAndGet();
+            return candidates::decrementAndGet;
+        });
+    }
+
+    /** @param admission counts the watch, and returns what takes that back */
+    private KeyWatch open(Caller caller, Tree tree, List<KeyRange> ranges, ReadView view, long start, Runnable ready,
+            Supplier<Runnable> admission) {
         List<KeyRange> followed = new ArrayList<>(reauthorization.ranges(caller));
         ranges.forEach(range -> followed.add(tree.stored(range)));
         long next = view.revision().value() + 1;
         KeyWatch.Start from = new KeyWatch.Start(view.revision(), start == 0 ? next : start,
                 CompactionMark.of(view, tree).revision());
-        if (!places.tryAcquire()) {
-            throw new TooManyWatchesException(most);
-        }
+        Runnable release = admission.get();
         ChangeCursor cursor = store.cursor(followed, new Revision(Math.min(from.first(), next) - 1), ready);
-        return new KeyWatch(tree, cursor, from, new Permission(caller, tree, ranges), places::release);
+        return new KeyWatch(tree, cursor, from, new Permission(caller, tree, ranges), release);
     }
 
     /** The right of a caller to go on watching. It is looked at again when something that it rests on changes, or runs out. */

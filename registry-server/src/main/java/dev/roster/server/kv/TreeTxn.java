@@ -149,8 +149,15 @@ final class TreeTxn {
 
     /** Has the first branch write one of the tree's {@linkplain Tree#own own keys} as well, and run only on a condition on it. */
     void alsoWrite(Compare condition, PutKey own) {
-        logged = new Txn(Stream.concat(logged.compares().stream(), Stream.of(condition)).toList(),
-                Stream.concat(logged.then().stream(), Stream.of(own)).toList(), logged.otherwise());
+        alsoCompare(condition);
+        logged = new Txn(logged.compares(), Stream.concat(logged.then().stream(), Stream.of(own)).toList(),
+                logged.otherwise());
+    }
+
+    /** Has the first branch run only on a condition on one of the tree's own keys. */
+    void alsoCompare(Compare condition) {
+        logged = new Txn(Stream.concat(logged.compares().stream(), Stream.of(condition)).toList(), logged.then(),
+                logged.otherwise());
     }
 
     Caller caller() {

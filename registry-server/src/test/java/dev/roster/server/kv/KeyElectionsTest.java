@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.kv.KeyException.NotLeaderException;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +67,62 @@ class KeyElectionsTest extends KeysFixture {
 
         assertThat(all()).containsExactly("job/1=");
         assertThat(await(lock(holder)).key()).isEqualTo(held);
+    }
+
+    @Test
+    void aCallThatIsGivenUpLeavesTheLockToItsRepetition() {
+        LeaseId lease = grant(1);
+
+        hold();
+        lock(lease).cancel(false);
+        var repeated = lock(lease);
+        release();
+
+        assertThat(repeated).isCompleted();
+        assertThat(lock(grant(2))).isNotDone();
+    }
+
+    @Test
+    void aRepetitionThatIsGivenUpLeavesTheLineButNotALockWonMeanwhile() {
+        await(lock(grant(1)));
+        LeaseId second = grant(2);
+        LeaseId third = grant(3);
+        var winning = lock(second);
+        var repeated = lock(second);
+        var waiting = lock(third);
+
+        hold();
+        var _ = keys.commit(ADMIN, TREE, Txn.of(new DeleteKeys(Key.of("job/1"))));
+        repeated.cancel(false);
+        lock(third).cancel(false);
+        release();
+
+        assertThat(winning).isCompleted();
+        assertThat(waiting).isCompletedExceptionally();
+        assertThat(all()).containsExactly("job/2=");
+        assertThat(openWatches()).isZero();
+    }
+
+    @Test
+    void aRepeatedCampaignWritesOnlyAnotherValue() {
+        LeaseId lease = grant(1);
+
+        assertThat(Stream.of("one", "one", "two")
+                .map(value -> await(elections.campaign(ADMIN, TREE, JOB, lease, Value.of(value))).key().version()))
+                .containsExactly(1L, 1L, 2L);
+    }
+
+    @Test
+    void candidatesWaitThoughOthersHaveTakenAllWatches() {
+        for (int i = 0; i < MOST_WATCHES; i++) {
+            watches.open(ADMIN, TREE, KeyRange.prefix("other"), 0, () -> {});
+        }
+        await(lock(grant(1)));
+        var waiting = lock(grant(2));
+
+        delete("job/1");
+
+        assertThat(waiting).isCompleted();
     }
 
     @Test

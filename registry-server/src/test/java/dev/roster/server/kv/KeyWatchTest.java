@@ -170,6 +170,21 @@ class KeyWatchTest extends KeysFixture {
     }
 
     @Test
+    void opensByAGrantThatIsNewerThanTheCaller() {
+        Passing access = new Passing();
+        KeyWatches guarded = new KeyWatches(store, access, clock, 2, new SimpleMeterRegistry());
+        Caller earlier = granted("reader kv/a*");
+        access.now = granted("reader kv/a*", "reader kv/b*");
+
+        KeyWatch onB = guarded.open(earlier, TREE, KeyRange.prefix("b"), 0, () -> {});
+        put("b", "1");
+
+        assertThat(text(onB.poll(MUCH).changes())).containsExactly("- > b=1");
+        assertThatThrownBy(() -> guarded.open(earlier, TREE, KeyRange.prefix("c"), 0, () -> {}))
+                .isInstanceOf(ForbiddenException.class);
+    }
+
+    @Test
     void missesAndRepeatsNothingWhileOtherThreadsWriteAndDispatch() throws InterruptedException {
         int changes = 10_000;
         Semaphore ready = new Semaphore(1);
