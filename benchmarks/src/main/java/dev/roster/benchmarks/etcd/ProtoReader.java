@@ -57,6 +57,16 @@ public final class ProtoReader {
         return 0;
     }
 
+    /** Moves behind the next field without copying it, and returns its number. */
+    public static int skipField(ByteBuffer in) {
+        int tag = (int) varint(in);
+        long numberOrLength = varint(in);
+        if ((tag & ((1 << TYPE_BITS) - 1)) == LENGTH) {
+            in.position(in.position() + (int) numberOrLength);
+        }
+        return tag >>> TYPE_BITS;
+    }
+
     private static long varint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0;; shift += 7) {
