@@ -24,8 +24,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/console/ns/{ns}/access/quota")
 class QuotaController {
-    private static final List<String> LIMITS = List.of("instances", "items", "streams", "requests");
+    private static final List<String> LIMITS = List.of("instances", "items", "keys", "keyBytes", "streams", "requests");
     private static final Pattern LIMIT = Pattern.compile("(?:[1-9][0-9]{0,8})?");
+    private static final Pattern BYTES = Pattern.compile("(?:[1-9][0-9]{0,17})?");
 
     @GetMapping
     String show(@PathVariable String ns, Rights rights, Roster roster, Model model) {
@@ -34,6 +35,8 @@ class QuotaController {
         Map<String, String> limits = new LinkedHashMap<>();
         limits.put("instances", text(quota.instances()));
         limits.put("items", text(quota.items()));
+        limits.put("keys", text(quota.keys()));
+        limits.put("keyBytes", text(quota.keyBytes()));
         limits.put("streams", text(quota.streams()));
         limits.put("requests", text(quota.requests()));
         return page(limits, rights, model);
@@ -45,20 +48,23 @@ class QuotaController {
         Map<String, String> limits = new LinkedHashMap<>();
         LIMITS.forEach(name -> limits.put(name, form.getOrDefault(name, "").strip()));
         for (Map.Entry<String, String> limit : limits.entrySet()) {
-            if (!LIMIT.matcher(limit.getValue()).matches()) {
+            boolean bytes = limit.getKey().equals("keyBytes");
+            if (!(bytes ? BYTES : LIMIT).matcher(limit.getValue()).matches()) {
                 response.setStatus(400);
-                model.addAttribute("flaw", Flaw.of(limit.getKey(), "quota.flaw"));
+                model.addAttribute("flaw", Flaw.of(limit.getKey(), bytes ? "quota.flaw.bytes" : "quota.flaw"));
                 return page(limits, rights, model);
             }
         }
+        String keyBytes = limits.getOrDefault("keyBytes", "");
         roster.putQuota(ns, new Quota(number(limits.get("instances")), number(limits.get("items")),
-                number(limits.get("streams")), number(limits.get("requests"))));
+                number(limits.get("streams")), number(limits.get("requests")), number(limits.get("keys")),
+                keyBytes.isEmpty() ? null : Long.valueOf(keyBytes)));
         Flash.done(redirect, "quota.done");
         redirect.addAttribute("ns", ns);
         return "redirect:/console/ns/{ns}/access/quota";
     }
 
-    private static String text(@Nullable Integer limit) {
+    private static String text(@Nullable Number limit) {
         return limit == null ? "" : limit.toString();
     }
 

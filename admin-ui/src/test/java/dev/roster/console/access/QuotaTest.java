@@ -30,6 +30,16 @@ class QuotaTest extends PageTest {
     }
 
     @Test
+    void keepsTheLimitsOfKeysWhenAnotherIsChanged() {
+        browser.signIn("admin").open(PAGE);
+        browser.submit(FORM, Map.of("keys", "1000", "keyBytes", "4294967296"));
+
+        browser.submit(FORM, Map.of("items", "5"));
+
+        assertThat(as("admin").quota("shop")).isEqualTo(new Quota(null, 5, null, null, 1000, 1L << 32));
+    }
+
+    @Test
     void saysWhatIsWrong() {
         browser.signIn("admin").open(PAGE);
         browser.submit(FORM, Map.of("instances", "20", "streams", "-1"));
