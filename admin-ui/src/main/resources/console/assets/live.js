@@ -49,13 +49,16 @@
     document.getElementById('main').prepend(notice);
   }
 
+  // A region with a form differs in every answer, by its token. It can say by the value of data-live when it has really changed.
+  const edition = region => region.dataset.live || region.innerHTML;
+
   function take(page) {
     const fresh = regions(page);
     const focused = document.activeElement === toggle;
     const asOf = page.querySelector('[data-as-of]');
     if (asOf) controls.querySelector('[data-as-of]').textContent = asOf.textContent;
     regions(document).forEach((region, index) => {
-      if (fresh[index].innerHTML === region.innerHTML) return;
+      if (edition(fresh[index]) === edition(region)) return;
       const scrolled = [...region.querySelectorAll('.scroll')].map(box => box.scrollLeft);
       region.replaceWith(document.adoptNode(fresh[index]));
       fresh[index].querySelector('.live')?.replaceWith(controls);
@@ -68,12 +71,13 @@
   }
 
   async function ask() {
-    const answer = await fetch(location.href, { headers: { Accept: 'text/html' }, cache: 'no-store', signal: AbortSignal.timeout(PATIENCE) });
+    const address = location.href;
+    const answer = await fetch(address, { headers: { Accept: 'text/html' }, cache: 'no-store', signal: AbortSignal.timeout(PATIENCE) });
     if (answer.redirected) return answer.url.includes('/console/sign-in') ? 'ended' : 'gone';
     if (answer.status >= 500 || answer.status === 429) return 'away';
     const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
     if (regions(page).length !== regions(document).length) return 'gone';
-    if (!paused()) take(page);
+    if (!paused() && address === location.href) take(page);
     return null;
   }
 

@@ -31,6 +31,7 @@ record AuditFilter(@Nullable String target, @Nullable String user, @Nullable Str
             "configuration", "config.,secret.",
             "instances", "instance.,service.,host.",
             "coordination", "lock.,election.,semaphore.,barrier.,queue.,counter.,session.",
+            "keys", "key.",
             "access", "login,user.,group.,grant.,token.,application.,namespace.",
             "cluster", "cluster.,member.,leases.,audit.");
 
@@ -66,7 +67,7 @@ record AuditFilter(@Nullable String target, @Nullable String user, @Nullable Str
     }
 
     List<Facet> facets() {
-        return List.of(facet("what", "configuration", "instances", "coordination", "access", "cluster"),
+        return List.of(facet("what", "configuration", "instances", "coordination", "keys", "access", "cluster"),
                 facet("outcome", "done", "refused"), facet("when", "hour", "today"));
     }
 

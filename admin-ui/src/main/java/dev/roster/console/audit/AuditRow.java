@@ -2,6 +2,7 @@ package dev.roster.console.audit;
 
 import dev.roster.api.security.AuditRecord;
 import dev.roster.api.security.AuditRecordChange;
+import dev.roster.console.layout.Address;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
 
     /** Parts of a target that name the thing, from the wide to the narrow. */
     private static final List<String> NAMING = List.of("namespace", "changeSet", "service", "item", "name", "host",
-            "user", "group",
+            "key", "end", "prefix", "lease", "user", "group",
             "application", "holder", "member", "id", "version");
 
     static AuditRow of(AuditRecord entry, AuditFilter filter, ZoneId zone) {
@@ -56,6 +57,12 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
     /** Whether it failed in a way that leaves open whether it was done. */
     public boolean unknown() {
         return entry.outcome().equals("outcome-unknown") || entry.outcome().equals("internal-error");
+    }
+
+    /** How many writes by a foreign protocol it sums up; 0 if it tells of one of its own. */
+    public long summed() {
+        String count = entry.target().getOrDefault("count", "");
+        return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;
     }
 
     /** What became of what. Entries about instances have it in their target. */
@@ -102,6 +109,8 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
             return here + "/services/" + names.get("service");
         }
         return switch (kind) {
+            case "key" -> Address.of(names.get("namespace"), "keys").with("tree", names.get("tree"))
+                    .with("key", entry.target().get("key")).with("prefix", entry.target().get("prefix")).toString();
             case "host" -> here + "/maintenance";
             case "lock", "election", "semaphore", "barrier", "queue", "counter" -> names.containsKey("name")
                     ? here + "/coordination/" + kind + "s/" + names.get("name")

@@ -3,6 +3,7 @@ package dev.roster.console.gateway;
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.config.PublishRules;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.security.AccessReport;
@@ -44,6 +45,12 @@ record ClientRoster(RosterClient client) implements Roster {
     public Overview overview(String namespace, @Nullable String owner, int limit) {
         ApiCall call = ApiCall.get("/namespaces/{ns}/overview", namespace).query("owner", owner).query("limit", limit);
         return Calls.answer(() -> client.api().ask(call, Overview.class));
+    }
+
+    @Override
+    public KeyTrees keyTrees(String namespace) {
+        return Calls
+                .answer(() -> client.api().ask(ApiCall.get("/namespaces/{ns}/key-trees", namespace), KeyTrees.class));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.roster.console.gateway;
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.config.PublishRules;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.security.AccessReport;
@@ -44,6 +45,9 @@ public interface Roster {
 
     /** What has changed last in a namespace. */
     RecentChanges recentChanges(String namespace, int limit);
+
+    /** How many keys each tree of a namespace has. */
+    KeyTrees keyTrees(String namespace);
 
     /** What the namespace asks of whoever publishes in it. */
     PublishRules publishRules(String namespace);

@@ -58,7 +58,7 @@ public final class Shell {
         /** What is not live for everybody yet. */
         CHANGES("h", true, "releases", "emergencies", "replace"),
         /** What programs agree upon. */
-        COORDINATION("l", true),
+        COORDINATION("l", true), KEYS("k", true),
         /** Review, history and secret keys. */
         RULES("w", true),
         /** Who may do what. */
@@ -157,6 +157,7 @@ public final class Shell {
             case SERVICES -> sees(Kind.SERVICES);
             case CONFIGS, CHANGES -> sees(Kind.ITEMS);
             case COORDINATION -> sees(Kind.KEYS);
+            case KEYS -> sees(Kind.KV);
             case RULES -> mayHere(Role.READER);
             case CLUSTER -> may(Role.READER);
             case ACCESS, APPLICATIONS -> mayHere(Role.ADMIN);

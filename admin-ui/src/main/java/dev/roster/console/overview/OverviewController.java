@@ -1,5 +1,7 @@
 package dev.roster.console.overview;
 
+import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
+import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.layout.Shell;
@@ -38,7 +40,10 @@ class OverviewController {
             rights.require(Role.READER, ns);
         }
         String whose = owner.isEmpty() ? null : owner;
-        model.addAttribute("page", new OverviewPage(roster.overview(ns, whose, LISTED), whose,
+        long keys = whose == null && rights.maySome(Role.READER, ns, Kind.KV)
+                ? roster.keyTrees(ns).trees().stream().mapToLong(KeyTreeSummary::count).sum()
+                : 0;
+        model.addAttribute("page", new OverviewPage(roster.overview(ns, whose, LISTED), whose, keys,
                 roster.recentChanges(ns, CHANGES).changes(),
                 rights.mayEverywhere(Role.READER) ? roster.cluster() : null));
         return "console/overview/overview";

@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
  * What the page shows.
  *
  * @param owner whose services and items, null for everybody's
+ * @param keys how many the user may read, in all trees; they have no owner
  * @param cluster as the answering member sees it, null for those who have no role everywhere
  */
-record OverviewPage(Overview state, @Nullable String owner, List<RecentChange> changes,
+record OverviewPage(Overview state, @Nullable String owner, long keys, List<RecentChange> changes,
         @Nullable ClusterStatus cluster) {
 
     /** Whether nothing has been put into the namespace yet. */
     public boolean isEmpty() {
         OverviewCounts counts = state.counts();
-        return owner == null && counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
+        return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
     /** Whether callers notice, or somebody only should look. */

@@ -6,6 +6,7 @@ import static dev.roster.console.fake.FakeRoster.refused;
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.config.PublishRules;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.overview.RecentChanges;
@@ -121,6 +122,12 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
                 () -> new Overview(namespace, server.revision, new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         List.of(), List.of(), List.of(), 0, List.of(), List.of(), List.of(),
                         new ValueCounts(0, List.of())));
+    }
+
+    @Override
+    public KeyTrees keyTrees(String namespace) {
+        return answer(Role.READER, "in " + namespace, rights -> rights.enter(namespace),
+                () -> new KeyTrees(server.revision, List.of()));
     }
 
     @Override

@@ -31,7 +31,7 @@ class FramePagesTest extends ConsoleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ",\"kind\":\"services\",\"name\":\"a\"", ",\"kind\":\"items\",\"name\":\"a*\"",
-            ",\"kind\":\"keys\",\"name\":\"a*\""})
+            ",\"kind\":\"keys\",\"name\":\"a*\"", ",\"kind\":\"kv\",\"name\":\"/a/*\""})
     void offersOnlyEntriesThatOpen(String things) {
         browser.signIn(userWith("{\"role\":\"reader\"" + things + "}"));
 

@@ -65,7 +65,7 @@ class ConsolePagesTest extends ServerTest {
 
         List<String> failed = new ArrayList<>();
         for (String page : pages()) {
-            for (String query : List.of("?from=1&to=2&name=gray&version=1",
+            for (String query : List.of("?from=1&to=2&name=gray&version=1&key=a/b",
                     "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00")) {
                 HttpResponse<String> shown = open(get(page + query));
                 boolean isPage = shown.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
@@ -225,6 +225,7 @@ class ConsolePagesTest extends ServerTest {
         post("/configs/promoted/gray-releases/2/actions", 1, "{\"action\":\"promote\"}");
         assertThat(send(json(asAdmin("/api/v1/groups/team"), "PUT", "{\"members\":[\"admin\"]}")).statusCode())
                 .isEqualTo(200);
+        put("/keys/a/b?ttl=PT1H", "{}");
         put("/applications/orders", "{\"profiles\":[\"production\"]}");
         put("/grants/group:team", "{\"grants\":[{\"role\":\"admin\"},"
                 + "{\"role\":\"reader\",\"kind\":\"items\",\"name\":\"a*\"}]}");

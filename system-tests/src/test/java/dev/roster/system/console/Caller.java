@@ -8,8 +8,11 @@ import dev.roster.client.RosterClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Somebody who calls the API in one namespace. Paths begin below the namespace. */
 record Caller(RosterClient client) {
@@ -24,6 +27,15 @@ record Caller(RosterClient client) {
 
     void put(String path, Map<String, ?> body) {
         client.api().tell(ApiCall.put(below(path)).body(body));
+    }
+
+    /** Writes a key, with a lease of its own if there is a time to live. */
+    void putKey(String key, byte[] value, @Nullable Duration ttl) {
+        client.api().tell(ApiCall.put(below("/keys/-")).query("key", key).query("ttl", ttl).body(value));
+    }
+
+    void putKey(String key, String value) {
+        putKey(key, value.getBytes(StandardCharsets.UTF_8), null);
     }
 
     void post(String path, Map<String, ?> body) {

@@ -73,6 +73,7 @@ final class Company implements AutoCloseable {
             createUsers();
             CompanyServices.register(admin);
             CompanyConfiguration.publish(admin);
+            CompanyKeys.write(admin);
         }
         if (admin.list("/sessions", CoordinationSession.class).isEmpty()) {
             CompanyCoordination.claim(admin);

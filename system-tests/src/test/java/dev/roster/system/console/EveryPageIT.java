@@ -52,7 +52,7 @@ class EveryPageIT {
     /** What every namespace has, however empty it is. */
     private static final List<String> LISTS = List.of("", "/services", "/dependencies", "/maintenance", "/configs",
             "/effective",
-            "/compare", "/changes", "/emergencies", "/rules", "/coordination", "/access", "/applications");
+            "/compare", "/changes", "/emergencies", "/rules", "/coordination", "/keys", "/access", "/applications");
 
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();
@@ -83,13 +83,16 @@ class EveryPageIT {
                 "/coordination/semaphores/bank-connections", "/coordination/queues/mail-out",
                 "/coordination/barriers/end-of-day",
                 "/coordination/counters/invoice-number",
+                "/keys?key=/features/checkout/pay-later", "/keys/edit?key=/jobs/nightly-report/owner",
+                "/keys/delete?prefix=/routes/",
                 "/access/quota", "/access/who?role=READER", "/access/user:cart-team", "/applications/orders")));
     }
 
     @TestFactory
     Stream<DynamicTest> withTheLongestName() {
         return pages(PRODUCTION, List.of("/services?q=settlement", "/services/LONG", "/services/LONG/instances/LONG",
-                "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG"));
+                "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG",
+                "/keys?prefix=/schema/LONG/&key=/schema/LONG/LONG"));
     }
 
     @TestFactory

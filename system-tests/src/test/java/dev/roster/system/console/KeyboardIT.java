@@ -35,6 +35,20 @@ class KeyboardIT {
     }
 
     @Test
+    void goesThroughTheTreeOfKeysAndLeavesATypedValueAlone() {
+        console.open(PRODUCTION + "/keys?key=/maintenance-banner");
+        page.locator("#content").fill("back at noon");
+        page.locator(".tree a").first().focus();
+
+        keys("ArrowDown", "ArrowRight");
+        assertThat(console.row("checkout/")).isVisible();
+        keys("ArrowDown", "ArrowLeft", "ArrowLeft");
+
+        assertThat(console.row("checkout/")).hasCount(0);
+        assertThat(page.locator("#content")).hasValue("back at noon");
+    }
+
+    @Test
     void filtersAListAndTakesNoShortcutsWhileOneTypes() {
         console.open(PRODUCTION + "/services");
 
