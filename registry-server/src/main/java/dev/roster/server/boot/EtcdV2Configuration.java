@@ -1,0 +1,43 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.etcd.EtcdMembers;
+import dev.roster.server.protocol.etcd.EtcdRoles;
+import dev.roster.server.protocol.etcd.EtcdUsers;
+import dev.roster.server.protocol.etcd.v2.EtcdV2;
+import dev.roster.server.protocol.etcd.v2.NodeProblems;
+import dev.roster.server.protocol.port.Routes;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Version 2 of etcd's API. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.ETCD)
+class EtcdV2Configuration {
+
+    @Bean
+    EtcdV2 etcdV2(Gates gates, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
+            EtcdRoles roles, InstantSource clock) {
+        return new EtcdV2(gates.of(Protocol.ETCD), tree, cluster, members, users, roles, clock);
+    }
+
+    @Bean
+    Routes etcdV2Routes(EtcdV2 edge) {
+        return edge.routes();
+    }
+
+    @Bean
+    Ticker etcdV2LeaderTicker(EtcdV2 edge) {
+        return new Ticker("etcd-v2-leader", edge::noteLeader, Duration.ofSeconds(1));
+    }
+
+    @Bean
+    NodeProblems nodeProblems() {
+        return new NodeProblems();
+    }
+}

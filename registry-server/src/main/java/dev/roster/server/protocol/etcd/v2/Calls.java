@@ -1,0 +1,62 @@
+package dev.roster.server.protocol.etcd.v2;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.etcd.Ids;
+import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.security.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Takes requests that are not about keys through the gate, each on a thread where it may wait, and sends what comes of them. */
+final class Calls {
+
+    static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
+
+    private final Gate gate;
+    private final ClusterView cluster;
+
+    Calls(Gate gate, ClusterView cluster) {
+        this.gate = gate;
+        this.cluster = cluster;
+    }
+
+    static String clusterId(ClusterView.ClusterState state) {
+        return Long.toHexString(Ids.cluster(state));
+    }
+
+    /** Returns a change that only admins make. */
+    static Operation administration(String name, String action) {
+        return Operation.audited(name, action).needs(Role.ADMIN);
+    }
+
+    /** Tells whether the request has one of these methods, and answers it if not. */
+    static boolean allows(HttpExchange exchange, String... methods) {
+        boolean allowed = List.of(methods).contains(exchange.method());
+        if (!allowed) {
+            Reply.text(405, "Method Not Allowed\n").send(exchange, Map.of("Allow", String.join(",", methods)));
+        }
+        return allowed;
+    }
+
+    void answer(HttpExchange exchange, Operation operation, Function<Caller, Reply> work) {
+        answer(exchange, operation, Map.of(), work);
+    }
+
+    /** @param target the member, user or role that the request names, if any, by its word in the audit log */
+    void answer(HttpExchange exchange, Operation operation, Map<String, String> target, Function<Caller, Reply> work) {
+        // As in etcd, wrong credentials do no harm where none are needed.
+        Credentials credentials = operation.isOpen() ? null : exchange.credentials();
+        var _ = gate
+                .call(operation.blocking(), exchange, credentials, () -> target,
+                        caller -> completedFuture(work.apply(caller)))
+                .exceptionally(failure -> HttpError.of(failure, String.join("", target.values()), gate).reply())
+                .thenAccept(reply -> reply.send(exchange, Map.of(CLUSTER_ID, clusterId(cluster.state()))));
+    }
+}
