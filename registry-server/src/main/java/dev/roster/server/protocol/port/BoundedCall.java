@@ -29,6 +29,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final Connection connection;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean waiting = new AtomicBoolean();
+    private volatile boolean urgent;
 
     // Of the connection's thread.
     private @Nullable Listener<Q> listener;
@@ -42,6 +43,10 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     Connection connection() {
         return connection;
+    }
+
+    void markUrgent() {
+        urgent = true;
     }
 
     Listener<Q> start(Metadata headers, ServerCallHandler<Q, A> handler) {
@@ -84,7 +89,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         if (!super.isReady()) {
             return false;
         }
-        boolean may = connection.mayPush();
+        boolean may = urgent ? connection.isOpen() : connection.mayPush();
         if (!may && !waiting.getAndSet(true)) {
             connection.pushLater(this::wake);
         }

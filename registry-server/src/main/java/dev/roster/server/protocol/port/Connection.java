@@ -44,6 +44,16 @@ public final class Connection implements Peer {
         return Objects.requireNonNull(call.getAttributes().get(KEY));
     }
 
+    /**
+     * Keeps a stream ready while memory is short, as long as its own client reads. For tiny answers that must not be late, such as those to
+     * keep-alives.
+     *
+     * @param call as the port has given it to its handler
+     */
+    public static void markUrgent(ServerCall<?, ?> call) {
+        ((BoundedCall<?, ?>) call).markUrgent();
+    }
+
     @Override
     public String address() {
         return address;

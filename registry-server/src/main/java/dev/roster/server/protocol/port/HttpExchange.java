@@ -64,6 +64,7 @@ public final class HttpExchange implements Peer {
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile Runnable onWritable = () -> {};
+    private volatile boolean urgent;
 
     // Of the connection's thread.
     private State state = State.UNANSWERED;
@@ -202,7 +203,7 @@ public final class HttpExchange implements Peer {
         if (unsent.get() >= WRITABLE_BELOW_BYTES || closed.isDone()) {
             return false;
         }
-        boolean may = connection.mayPush();
+        boolean may = urgent ? connection.isOpen() : connection.mayPush();
         if (!may && !waiting.getAndSet(true)) {
             connection.pushLater(() -> {
                 waiting.set(false);
@@ -210,6 +211,11 @@ public final class HttpExchange implements Peer {
             });
         }
         return may;
+    }
+
+    /** Keeps the answer writable while memory is short, as {@link Connection#markUrgent} does for gRPC. */
+    public void markUrgent() {
+        urgent = true;
     }
 
     /** Says what runs on the connection's thread whenever it is {@linkplain #isWritable writable} again. */

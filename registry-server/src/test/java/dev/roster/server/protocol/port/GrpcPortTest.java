@@ -103,6 +103,16 @@ class GrpcPortTest {
     }
 
     @Test
+    void letsNoUrgentStreamWaitForWhatOthersHold() throws Exception {
+        port.connections.count(PortFixture.MAX_BYTES / 4 * 3);
+        Reader reader = new Reader(PortFixture.URGENT);
+
+        reader.call.request(1);
+
+        assertThat(reader.message.get()).isNotEmpty();
+    }
+
+    @Test
     void cutsAClientThatNeverReadsWhenTheShortageLasts() throws Exception {
         ManagedChannel other = port.channel();
         Future<byte[]> innocent = call(other, HELD, 1);

@@ -159,6 +159,21 @@ class HttpPortTest {
     }
 
     @Test
+    void letsAllButUrgentAnswersWaitForMemory() throws Exception {
+        port.connections.count(PortFixture.MAX_BYTES / 4 * 3);
+        port.send(HELD);
+        HttpExchange exchange = port.held();
+        CountDownLatch woken = new CountDownLatch(1);
+        exchange.onWritable(woken::countDown);
+
+        assertThat(exchange.isWritable()).isFalse();
+        exchange.markUrgent();
+
+        woken.await();
+        assertThat(exchange.isWritable()).isTrue();
+    }
+
+    @Test
     void cutsWhoHoldsMostAndNotWhoAskedLast() throws Exception {
         Socket greedy = port.send(HELD);
         port.held().hold(PortFixture.MAX_BYTES - 10_000);

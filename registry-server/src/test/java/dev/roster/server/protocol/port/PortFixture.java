@@ -51,6 +51,7 @@ final class PortFixture implements AutoCloseable {
 
     /** Reads nothing, and sends one mebibyte as soon as it is ready. */
     static final MethodDescriptor<byte[], byte[]> PUSH = method("Push", MethodType.BIDI_STREAMING);
+    static final MethodDescriptor<byte[], byte[]> URGENT = method("Urgent", MethodType.BIDI_STREAMING);
 
     final MeterRegistry meters = new SimpleMeterRegistry();
     final Connections connections = new Connections(MAX_CONNECTIONS, MAX_BYTES, meters);
@@ -69,7 +70,10 @@ final class PortFixture implements AutoCloseable {
         ServerServiceDefinition service = ServerServiceDefinition.builder("test")
                 .addMethod(ECHO, ServerCalls.asyncUnaryCall((request, call) -> answer(call, request)))
                 .addMethod(HELD, ServerCalls.asyncUnaryCall((_, call) -> calls.add(call)))
-                .addMethod(PUSH, (call, _) -> push(call)).build();
+                .addMethod(PUSH, (call, _) -> push(call)).addMethod(URGENT, (call, _) -> {
+                    Connection.markUrgent(call);
+                    return push(call);
+                }).build();
         Map<String, HttpHandler> http = Map.of("/echo", exchange -> exchange.respond(200, Map.of(), exchange.body()),
                 "/echo/held", exchanges::add, "/held", exchanges::add, "/failing", _ -> {
                     throw new IllegalStateException("as the test wants");
