@@ -8301,6 +8301,7 @@ components:
         instances: {type: array, items: {$ref: '#/components/schemas/InstanceChange'}}
         configs: {type: array, items: {$ref: '#/components/schemas/ConfigState'}}
         keys: {type: array, items: {$ref: '#/components/schemas/KeyChange'}}
+        keysOmitted: {type: integer, format: int32, description: 'How many keys changed, if they are too many to be told and have to be read anew'}
     ServiceChange:
       type: object
       required: [namespace, service]

@@ -12,7 +12,7 @@ public interface KeyListener {
 
     /**
      * Called with all watched keys, which replace whatever was known: at the beginning of a watch without a revision, and whenever
-     * changes that were not told are no longer kept.
+     * changes that were not told are no longer kept, or are too many for one event.
      */
     void onSnapshot(long revision, List<KeyEntry> keys);
 

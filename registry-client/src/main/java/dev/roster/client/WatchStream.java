@@ -258,7 +258,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                     told = true;
                     connected(stream.address());
                 }
-                apply(event.get());
+                if (!apply(event.get())) {
+                    return;
+                }
                 dispatcher.awaitRoom();
             }
             ended(stream, told);
@@ -303,7 +305,8 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                 : Long.MAX_VALUE;
     }
 
-    private void apply(Event event) {
+    /** Returns false if the stream is of no further use, because a snapshot is due. */
+    private boolean apply(Event event) {
         switch (event.type()) {
             case "snapshot" -> {
                 WatchSnapshot snapshot = Json.read(event.data(), WatchSnapshot.class);
@@ -315,6 +318,11 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             }
             case "change" -> {
                 WatchChange change = Json.read(event.data(), WatchChange.class);
+                if (change.keysOmitted() != null) {
+                    floor.observe(change.revision());
+                    followed.forgetRevision();
+                    return false;
+                }
                 if (change.revision() > followed.revision()) {
                     floor.observe(change.revision());
                     followed.apply(change);
@@ -334,6 +342,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             }
             default -> LOG.debug("Passed over an event of type {}", event.type());
         }
+        return true;
     }
 
     /** The listeners of what was applied wait to be called: the program acts by it when they have been. */

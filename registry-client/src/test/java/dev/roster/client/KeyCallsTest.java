@@ -96,6 +96,17 @@ class KeyCallsTest {
     }
 
     @Test
+    void tellsASnapshotInPlaceOfAChangeWhoseKeysAreOmitted() throws InterruptedException {
+        keys.watchAll("", 4L, new Recorder());
+        server.stream().send("change", 5, "{\"revision\": 5, \"keysOmitted\": 200000}");
+
+        Stream second = server.stream().send("snapshot", 5, "{\"revision\": 5, \"keys\": [{\"items\": []}]}");
+
+        assertThat(second.request()).doesNotContain("since");
+        assertThat(told.take()).isEqualTo("snapshot 5");
+    }
+
+    @Test
     void tellsOfARefusalOnceAndGoesOnWhenItIsOver() throws InterruptedException {
         server.watchAnswer(Answer.problem(403, "forbidden", ""));
         KeyWatch watch = keys.watch("a", 4L, new Recorder());

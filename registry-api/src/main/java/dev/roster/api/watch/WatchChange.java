@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param instances changed instances, in the order of the change
  * @param configs changed items, in the order of the change
  * @param keys changed keys, in the order of the change
+ * @param keysOmitted how many keys changed, if they are too many to be told and have to be read anew; else null
  */
 public record WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
-        List<ConfigState> configs, List<KeyChange> keys) {
+        List<ConfigState> configs, List<KeyChange> keys, @Nullable Integer keysOmitted) {
     public WatchChange {
         services = services == null ? List.of() : List.copyOf(services);
         instances = instances == null ? List.of() : List.copyOf(instances);
@@ -27,7 +28,7 @@ public record WatchChange(long revision, List<ServiceChange> services, List<Inst
     /** Makes a change of no keys. */
     public WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
             List<ConfigState> configs) {
-        this(revision, services, instances, configs, List.of());
+        this(revision, services, instances, configs, List.of(), null);
     }
 
     /** Makes a change of no definition. */

@@ -22,6 +22,7 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.KeysStatus;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
+import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
@@ -32,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -48,11 +50,14 @@ final class EventEncoder {
     /** Most bytes of changes that are kept for others who have the same: those of a second or two in a large cluster. */
     private static final long MAX_KEPT_BYTES = 16L * 1024 * 1024;
 
+    /** Most bytes of the keys of a change, whose values the size of a command bounds. Spelled out, they still fit a line of the client. */
+    private static final long MAX_KEY_BYTES = 8L * 1024 * 1024;
+
     private static final Logger log = LoggerFactory.getLogger(EventEncoder.class);
 
     private final JsonMapper json;
     private final Cache<Content, byte[]> changes = Caffeine.newBuilder().maximumWeight(MAX_KEPT_BYTES)
-            .weigher((Content _, byte[] event) -> event.length).build();
+            .weigher((Content content, byte[] event) -> content.weight(event)).build();
 
     private record ItemVersion(ItemKey item, long version) {
         static ItemVersion of(ItemStatus status) {
@@ -68,7 +73,13 @@ final class EventEncoder {
      * choose.
      */
     private record Content(long revision, List<ServiceKey> services, List<InstanceKey> instances,
-            List<ItemVersion> items, List<SecretForm> forms, List<KeyName> keys) {}
+            List<ItemVersion> items, List<SecretForm> forms, List<KeyName> keys, @Nullable Integer keysOmitted) {
+
+        /** The names of keys take about as much here as in the event. */
+        int weight(byte[] event) {
+            return keys.isEmpty() ? event.length : 2 * event.length;
+        }
+    }
 
     private record KeyName(NamespaceName namespace, Key key) {}
 
@@ -96,17 +107,30 @@ final class EventEncoder {
     }
 
     byte[] change(Change change, SecretsAccess access) {
+        return hasTooManyKeys(change)
+                ? change(new Change(change.revision(), change.services(), change.instances(), change.items()), access,
+                        change.keys().size())
+                : change(change, access, null);
+    }
+
+    private static boolean hasTooManyKeys(Change change) {
+        return change.keys().size() > KeyLimits.MAX_ANSWER_KEYS
+                || change.keys().stream().mapToLong(key -> key.event().key().size()).sum() > MAX_KEY_BYTES;
+    }
+
+    private byte[] change(Change change, SecretsAccess access, @Nullable Integer keysOmitted) {
         Content content = new Content(change.revision(), change.services().stream().map(ServiceEvent::key).toList(),
                 change.instances().stream().map(InstanceEvent::key).toList(),
                 change.items().stream().map(ItemVersion::of).toList(),
                 change.items().stream().map(ItemStatus::release).filter(Objects::nonNull).map(access::form).toList(),
-                change.keys().stream().map(key -> new KeyName(key.namespace(), key.event().key())).toList());
+                change.keys().stream().map(key -> new KeyName(key.namespace(), key.event().key())).toList(),
+                keysOmitted);
         return changes.get(content, _ -> event("change", change.revision(),
                 new WatchChange(change.revision(), change.services().stream().map(EventEncoder::change).toList(),
                         change.instances().stream().map(EventEncoder::change).toList(),
                         change.items().stream().map(status -> state(status, release -> shown(release, access)))
                                 .toList(),
-                        keys(change))));
+                        keys(change), keysOmitted)));
     }
 
     private static List<KeyChange> keys(Change change) {

@@ -178,6 +178,14 @@ class WatchStreamTest {
         assertCutOff();
     }
 
+    @Test
+    void tellsOnlyTheNumberOfTooManyKeys() throws IOException {
+        connected().offer(new ChangeFeed.Change(1, List.of(), List.of(), List.of(),
+                Collections.nCopies(100_001, deletion(1).keys().getFirst())), budget);
+
+        assertThat(connection.received()).contains("id: 1", "\"keys\":[]", "\"keysOmitted\":100001");
+    }
+
     private static ChangeFeed.Change deletion(long revision) {
         return new ChangeFeed.Change(revision, List.of(), List.of(), List.of(),
                 List.of(new ChangeFeed.KeyChange(NamespaceName.DEFAULT, new KeyEvent(Key.of("a"), null, null))));
