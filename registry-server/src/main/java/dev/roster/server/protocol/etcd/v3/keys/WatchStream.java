@@ -90,10 +90,7 @@ final class WatchStream implements Conversation<WatchRequest> {
                     watcher.cancel(headers.now(), 0, "");
                 }
             }
-            case PROGRESS_REQUEST -> {
-                owedProgress = headers.now();
-                due.addAll(watchers.values());
-            }
+            case PROGRESS_REQUEST -> oweProgress(headers.now());
             case REQUEST_NOT_SET -> {
                 // Of a later version, perhaps. etcd ignores it too.
             }
@@ -143,6 +140,14 @@ final class WatchStream implements Conversation<WatchRequest> {
             }
         } catch (ForbiddenException | InvalidArgumentException | TooManyWatchesException e) {
             refuse(WatchResponses.reason(statuses.apply(e)));
+        }
+    }
+
+    /** A client that has come from a member which is further on gets no answer yet: it would resume before what it has seen. */
+    private void oweProgress(ResponseHeader present) {
+        if (watchers.values().stream().allMatch(watcher -> watcher.told <= present.getRevision())) {
+            owedProgress = present;
+            due.addAll(watchers.values());
         }
     }
 

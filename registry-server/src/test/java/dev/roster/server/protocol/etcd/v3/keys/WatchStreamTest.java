@@ -136,6 +136,19 @@ class WatchStreamTest {
     }
 
     @Test
+    void tellsNoProgressThatLiesBeforeWhatAWatcherHasSeen() {
+        begin("key: 'a' start_revision: 3");
+        put("other", 1);
+
+        request("progress_request {}");
+        assertThat(told()).isEmpty();
+
+        put("other", 1);
+        request("progress_request {}");
+        assertThat(told()).containsExactly("#-1 @2");
+    }
+
+    @Test
     void splitsARevisionOnlyForThoseWhoAsk() {
         put("a", MEBIBYTE);
         put("b", MEBIBYTE);
