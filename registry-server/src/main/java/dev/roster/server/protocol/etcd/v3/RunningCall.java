@@ -3,6 +3,7 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import dev.roster.server.protocol.Gate;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -80,7 +81,7 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
     }
 
     final void fail(Throwable failure) {
-        close(statusOf(Statuses.causeOf(failure)));
+        close(statusOf(ProblemTable.unwrap(failure)));
     }
 
     final void close(Status status) {

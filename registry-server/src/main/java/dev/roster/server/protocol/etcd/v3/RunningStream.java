@@ -3,6 +3,7 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
             return lifetime;
         }).whenComplete((_, failure) -> {
             if (failure != null) {
-                execute(() -> refuse(Statuses.causeOf(failure)));
+                execute(() -> refuse(ProblemTable.unwrap(failure)));
             }
         });
     }

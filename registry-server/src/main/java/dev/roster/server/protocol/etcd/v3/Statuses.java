@@ -15,8 +15,8 @@ import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class Statuses {
 
     /** Returns what a client is told of a failure. One that nobody expects is logged, and told without details. */
     public Status of(Throwable failure) {
-        Throwable cause = causeOf(failure);
+        Throwable cause = ProblemTable.unwrap(failure);
         return switch (cause) {
             case EtcdException refusal -> refusal.status();
             case RevisionCompactedException _ -> COMPACTED;
@@ -75,11 +75,6 @@ public final class Statuses {
             case InvalidArgumentException e -> invalid(e.field(), e.value(), e.expected());
             default -> ofProblem(gate.problem(cause));
         };
-    }
-
-    /** Returns a failure without what a future has wrapped around it. */
-    public static Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     private Status ofProblem(ProblemReport problem) {

@@ -32,6 +32,7 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
+import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public final class ConcurrencyService implements EtcdService {
     private static <T> CompletableFuture<Message> answer(CompletableFuture<T> work, Function<T, Message> response) {
         CompletableFuture<Message> answer = work.thenApply(response)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Statuses.causeOf(failure) instanceof LeaseNotFoundException
+                        ProblemTable.unwrap(failure) instanceof LeaseNotFoundException
                                 ? unknown(Statuses.LEASE_NOT_FOUND.getDescription())
                                 : failure));
         var _ = answer.whenComplete((_, _) -> work.cancel(false));
