@@ -82,6 +82,11 @@ final class GatewayTransport<Q extends Message> implements Transport {
     }
 
     @Override
+    public void markUrgent() {
+        exchange.markUrgent();
+    }
+
+    @Override
     public void send(Message response) {
         if (call instanceof Call.Unary) {
             exchange.respond(200, HEADERS, JsonResponses.whole(response));

@@ -104,6 +104,11 @@ final class GrpcTransport implements Transport {
     }
 
     @Override
+    public void markUrgent() {
+        Connection.markUrgent(call);
+    }
+
+    @Override
     public void send(Message response) {
         if (!begun) {
             begun = true;

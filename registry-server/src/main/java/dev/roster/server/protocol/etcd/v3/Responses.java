@@ -9,6 +9,9 @@ public interface Responses extends Executor {
     /** Tells whether the client keeps up. If not, send only what cannot wait for {@link Conversation#onReady}. */
     boolean isReady();
 
+    /** Has the stream wait for its own client only, also while others make memory short. For small responses that cannot wait. */
+    void markUrgent();
+
     /** Sends a response, unless the stream is over. */
     void send(Message response);
 

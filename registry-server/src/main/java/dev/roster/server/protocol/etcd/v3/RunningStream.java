@@ -140,6 +140,11 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
     }
 
     @Override
+    public void markUrgent() {
+        transport.markUrgent();
+    }
+
+    @Override
     public void send(Message response) {
         if (!isOver()) {
             transport.send(response);

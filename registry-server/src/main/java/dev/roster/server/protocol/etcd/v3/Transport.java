@@ -24,6 +24,9 @@ interface Transport {
     /** Tells whether a response would go out without piling up. */
     boolean isReady();
 
+    /** See {@link Responses#markUrgent}. */
+    void markUrgent();
+
     void send(Message response);
 
     /** Ends the call. Nothing is sent after it. */

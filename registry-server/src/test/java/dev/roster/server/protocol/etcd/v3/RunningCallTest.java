@@ -261,6 +261,9 @@ class RunningCallTest extends ServerTest {
         }
 
         @Override
+        public void markUrgent() {}
+
+        @Override
         public void send(Message response) {
             sent.add(response);
         }

@@ -29,6 +29,7 @@ final class KeepAliveStream implements Conversation<LeaseRef> {
     KeepAliveStream(Function<LeaseRef, CompletableFuture<Message>> keepAlive, Responses responses) {
         this.keepAlive = keepAlive;
         this.responses = responses;
+        responses.markUrgent();
     }
 
     @Override

@@ -16,6 +16,7 @@ final class FakeResponses implements Responses {
     int room = Integer.MAX_VALUE;
     long heldBytes;
     boolean completed;
+    boolean urgent;
 
     /** Runs all tasks, and returns what was sent since the last look. */
     <A> List<A> take(Class<A> type) {
@@ -30,6 +31,11 @@ final class FakeResponses implements Responses {
     @Override
     public boolean isReady() {
         return room > 0;
+    }
+
+    @Override
+    public void markUrgent() {
+        urgent = true;
     }
 
     @Override

@@ -47,6 +47,11 @@ class KeepAliveStreamTest {
     }
 
     @Test
+    void doesNotWaitForTheWatchersOfOthers() {
+        assertThat(client.urgent).isTrue();
+    }
+
+    @Test
     void failsRatherThanSayThatALeaseIsGone() {
         request(1);
 
