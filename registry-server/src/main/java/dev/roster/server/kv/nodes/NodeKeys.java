@@ -40,6 +40,12 @@ final class NodeKeys {
         return Key.of(node.directory() ? node.path().below() : node.path().text());
     }
 
+    /** Returns the path of the node that has this {@link #name}. */
+    static NodePath named(Key name) {
+        String text = name.utf8();
+        return new NodePath(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
+    }
+
     NamespaceName namespace() {
         return tree.namespace();
     }

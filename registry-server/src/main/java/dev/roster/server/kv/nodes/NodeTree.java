@@ -7,13 +7,16 @@ import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.security.Caller;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -97,6 +100,21 @@ public final class NodeTree implements AutoCloseable {
         return view.span(recursive ? keys.descendants(path) : keys.children(path), SHORT_LISTING) < SHORT_LISTING
                 ? completedFuture(list.get())
                 : scans.aside(list);
+    }
+
+    /**
+     * Returns the time to live that the node behind a key was last given, for somebody who was allowed to read that key.
+     *
+     * @return empty if it has none, or if the key is of another tree or an earlier version
+     */
+    public Optional<Duration> ttlOf(Tree of, KeyValue key) {
+        ReadView view = store.view();
+        if (!of.equals(tree)
+                || view.find(tree.stored(key.key())).filter(present -> present.modified().equals(key.modified()))
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        return TreeView.of(keys, view).findEntry(NodeKeys.named(key.key())).map(Node::expiry).map(Node.Expiry::ttl);
     }
 
     /** Makes a change. The audit log tells of it what the calling thread's context says. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.kv.nodes.NodeChange.Content;
 import dev.roster.server.kv.nodes.NodeException.Reason;
 import dev.roster.server.security.AccessException.ForbiddenException;
@@ -16,6 +17,7 @@ import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Txn;
@@ -38,6 +40,18 @@ class NodeTreeTest extends NodesFixture {
         make(new NodeChange.SetNode(new NodePath("/a/c"), new Content("", true, null, false)));
 
         assertThat(shown()).containsExactly("/a/=", "/a/b=1", "/a/c/=");
+    }
+
+    @Test
+    void tellsTheTimeToLiveOfThePresentVersionOfAKey() {
+        List.of(set("/a/b", "1"), refresh("/a", 9), refresh("/a/b", 5)).forEach(this::make);
+        List<KeyValue> read = store.view().read(TREE.range(), 2).keys().stream().map(TREE::relative).toList();
+        assertThat(read).map(key -> tree.ttlOf(TREE, key).orElseThrow().toSeconds()).containsExactly(9L, 5L);
+
+        List.of(set("/a/b", "2"), refresh("/a/b", 5)).forEach(this::make);
+
+        assertThat(tree.ttlOf(TREE, read.getLast())).isEmpty();
+        assertThat(tree.ttlOf(Tree.keys(NAMESPACE), read.getFirst())).isEmpty();
     }
 
     @Test
