@@ -116,7 +116,7 @@ public final class AtomixReplicator implements Replicator {
         this.warden = new LeaseWarden(replica, proposer::propose, silence, System::nanoTime, holdBack, meters);
         LeaderCall.Peers peers = new LeaderCall.Peers(node.messages(),
                 MemberId.from(config.member()), node::leader, warden::isLeading);
-        this.keepAlives = new KeepAliveRelay(peers, warden, this::readBarrier);
+        this.keepAlives = new KeepAliveRelay(peers, warden, () -> showsEverything() ? readBarrier() : reads.next());
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
                 disk::hasRoom);
@@ -274,12 +274,16 @@ public final class AtomixReplicator implements Replicator {
 
     @Override
     public CompletableFuture<Void> readBarrier() {
-        // Alone, this member has applied everything before it acknowledges it: there is nobody else to ask.
-        if (config.isStandalone() && node.hasCaughtUp() && !closing) {
+        if (showsEverything()) {
             return CompletableFuture.completedFuture(null);
         }
         // A barrier comes after what this member has proposed before, and shares the batch of what it proposes next.
         return proposer.hasCommands() || !node.hasCaughtUp() ? proposer.barrier() : reads.next();
+    }
+
+    /** Alone, this member has applied everything before it acknowledges it: there is nobody else to ask. */
+    private boolean showsEverything() {
+        return config.isStandalone() && node.hasCaughtUp() && !closing;
     }
 
     /** Completes when all that was in the log before is applied here, whether it was known to be committed or not. */

@@ -129,6 +129,13 @@ final class ReadBarrier {
                 reader.completeExceptionally(error);
             }
         }));
+        synchronized (this) {
+            if (!closed) {
+                // Without a leader each round fails at once, and would keep this thread as long as readers come.
+                completions.execute(this::begin);
+                return;
+            }
+        }
         begin();
     }
 
