@@ -181,8 +181,8 @@
             <artifactId>protobuf-java</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.google.protobuf</groupId>
-            <artifactId>protobuf-java-util</artifactId>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http2</artifactId>
         </dependency>
         <dependency>
             <groupId>io.netty</groupId>
@@ -294,6 +294,19 @@
                     <systemPropertyVariables>
                         <roster.test.jvm>+${surefire.forkNumber}</roster.test.jvm>
                     </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <configuration>
+                    <ignoredUsedUndeclaredDependencies combine.children="append">
+                        <!-- Comes with the console. Only tests use it here, but the scope test would take it out of the jar. -->
+                        <ignoredUsedUndeclaredDependency>dev.roster:registry-client</ignoredUsedUndeclaredDependency>
+                    </ignoredUsedUndeclaredDependencies>
+                    <ignoredNonTestScopedDependencies combine.children="append">
+                        <ignoredNonTestScopedDependency>dev.roster:registry-client</ignoredNonTestScopedDependency>
+                    </ignoredNonTestScopedDependencies>
                 </configuration>
             </plugin>
             <!-- The browser of page tests, which the console's own tests use, too. -->
