@@ -61,4 +61,14 @@ class RightsTest {
         assertThat(EVE.atMost(Role.ADMIN, "default").grants()).isEmpty();
         assertThat(Rights.of(Role.ADMIN).atMost(Role.EDITOR, "shop").grants()).containsExactly(new Grant(Role.EDITOR));
     }
+
+    @Test
+    void readsTheEscapesInGrantsOnKeys() {
+        Rights rights = new Rights(Role.READER, Role.NONE, List.of(new NamespaceGrants("shop",
+                List.of(new Grant(Role.READER, Kind.KV, "/%C3%A9%20+/*"), new Grant(Role.READER, Kind.KV, "a%2A")))));
+
+        assertThat(List.of("/é +/x", "/é  /x", "a*", "ab"))
+                .filteredOn(key -> rights.may(Role.READER, "shop", Kind.KV, key))
+                .containsExactly("/é +/x", "a*");
+    }
 }
