@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Roster's members as etcd's. Changes are for admins of the whole server. May be used by any thread; methods wait. */
 public final class EtcdMembers {
@@ -34,10 +35,18 @@ public final class EtcdMembers {
     /**
      * A member.
      *
+     * @param name empty if it was never heard from, by which clients tell that it has not started
      * @param peerUrls its member port, written as etcd's tools expect though no HTTP is spoken there; empty if it was never heard from
      * @param clientUrls empty if it has never told where it serves etcd's clients
      */
-    public record Member(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {}
+    public record Member(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+
+        private static Member of(ClusterMember member, @Nullable String clientUrl) {
+            return new Member(Ids.member(member.id()), member.address() == null ? "" : member.id(),
+                    EtcdMembers.peerUrls(member),
+                    clientUrl == null ? List.of() : List.of(clientUrl), !member.voter());
+        }
+    }
 
     /** Makes it. */
     public EtcdMembers(ClusterView cluster, Members members, ClientUrls clientUrls) {
@@ -50,15 +59,14 @@ public final class EtcdMembers {
     public List<Member> list() {
         List<ClusterMember> all = cluster.state().members();
         Map<String, String> urls = clientUrls.of(all);
-        return all.stream().map(member -> new Member(Ids.member(member.id()), member.id(), peerUrls(member),
-                Optional.ofNullable(urls.get(member.id())).stream().toList(), !member.voter()))
+        return all.stream().map(member -> Member.of(member, urls.get(member.id())))
                 .sorted(Comparator.comparingLong(Member::id)).toList();
     }
 
     /** Returns the leader, empty while this member knows none. */
     public Optional<Member> leader() {
         String leader = cluster.state().leader();
-        return list().stream().filter(member -> member.name().equals(leader)).findFirst();
+        return list().stream().filter(member -> leader != null && member.id() == Ids.member(leader)).findFirst();
     }
 
     /** Returns why no member is added: etcd's request has addresses alone, and Roster knows members by name. */

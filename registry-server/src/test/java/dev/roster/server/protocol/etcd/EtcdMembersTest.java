@@ -88,7 +88,7 @@ class EtcdMembersTest {
         start("b", "https://b:2379");
 
         assertThat(members.list()).isSortedAccordingTo(Comparator.comparingLong(Member::id))
-                .contains(new Member(Ids.member("d"), "d", List.of(), List.of(), true))
+                .contains(new Member(Ids.member("d"), "", List.of(), List.of(), true))
                 .flatExtracting(Member::clientUrls)
                 .containsExactlyInAnyOrder("http://a:2379", "https://b:2379", "http://c:2379");
         assertThat(members.leader().orElseThrow().peerUrls()).containsExactly("http://a:7401");
