@@ -40,8 +40,8 @@ class EtcdV3Configuration {
     }
 
     @Bean
-    EtcdService etcdKvService(Keys keys, Headers headers) {
-        return new KvService(keys, tree, headers);
+    EtcdService etcdKvService(Keys keys, KeyLeases leases, Headers headers) {
+        return new KvService(keys, leases, tree, headers);
     }
 
     @Bean

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** What the calls owe to Roster rather than to etcd, rights and the audit log, through the gateway. */
+/** What a comparison with etcd shows seldom or never, such as rights and the audit log, through the gateway. */
 @Timeout(60)
 class EtcdV3Test extends ServerTest {
 
@@ -61,6 +61,17 @@ class EtcdV3Test extends ServerTest {
         Awaitility.await("entries show once they are chained").atMost(PATIENCE).untilAsserted(
                 () -> assertThat(send(withToken(get("/api/v1/audit?action=key.transaction"), adminToken())).body())
                         .contains("\"key\":\"v3-audit-from\"", "\"end\":\"v3-audit-to\""));
+    }
+
+    @Test
+    void namesTheMissingLeaseOfAPutBeforeItsMissingKey() {
+        String put = "{\"key\": \"" + base64("v3-missing") + "\", \"ignore_value\": true, \"lease\": 30303}";
+        assertThat(send(withToken(call("kv/put", put), adminToken())).body())
+                .contains("etcdserver: requested lease not found");
+
+        send(withToken(call("lease/grant", "{\"ID\": 30303, \"TTL\": 3600}"), adminToken()));
+
+        assertThat(send(withToken(call("kv/put", put), adminToken())).body()).contains("etcdserver: key not found");
     }
 
     private HttpRequest.Builder call(String path, String body) {

@@ -8,6 +8,7 @@ import dev.roster.etcd.RangeRequest;
 import dev.roster.etcd.RequestOp;
 import dev.roster.etcd.ResponseHeader;
 import dev.roster.etcd.TxnRequest;
+import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.Operation;
@@ -18,11 +19,15 @@ import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Statuses;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.OperationResult.KeyPut;
 import dev.roster.server.store.OperationResult.KeysDeleted;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.KeyNotFoundException;
+import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
+import dev.roster.server.web.ProblemTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +42,14 @@ public final class KvService implements EtcdService {
     private static final Operation RANGE_DELETING_TXN = Operation.audited("kv.txn", "key.transaction");
 
     private final Keys keys;
+    private final KeyLeases leases;
     private final Tree tree;
     private final Headers headers;
 
     /** Serves the keys of a tree. */
-    public KvService(Keys keys, Tree tree, Headers headers) {
+    public KvService(Keys keys, KeyLeases leases, Tree tree, Headers headers) {
         this.keys = keys;
+        this.leases = leases;
         this.tree = tree;
         this.headers = headers;
     }
@@ -73,8 +80,21 @@ public final class KvService implements EtcdService {
     }
 
     private CompletableFuture<Message> put(Caller caller, PutRequest request) {
-        return keys.commit(caller, tree, Txn.of(KvRequests.put(request)))
-                .thenApply(result -> KvResponses.put(headerOf(result), (KeyPut) result.results().getFirst()));
+        CompletableFuture<TxnResult> done = keys.commit(caller, tree, Txn.of(KvRequests.put(request)));
+        if (request.getIgnoreValue() && request.getLease() != 0) {
+            done = done.exceptionallyCompose(
+                    failure -> blameTheLeaseFirst(caller, new LeaseId(request.getLease()), failure));
+        }
+        return done.thenApply(result -> KvResponses.put(headerOf(result), (KeyPut) result.results().getFirst()));
+    }
+
+    /** Where both key and lease are missing, etcd names the key within a transaction, and the lease outside of one. */
+    private CompletableFuture<TxnResult> blameTheLeaseFirst(Caller caller, LeaseId lease, Throwable failure) {
+        if (!(ProblemTable.unwrap(failure) instanceof KeyNotFoundException)) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        return leases.status(caller, tree, lease, false).thenCompose(found -> CompletableFuture
+                .failedFuture(found.isPresent() ? failure : new LeaseNotFoundException(lease)));
     }
 
     private CompletableFuture<Message> delete(Caller caller, DeleteRangeRequest request) {
