@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.kv.KeyEntry;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
@@ -218,6 +220,22 @@ class KeysPagesTest extends ConsoleTest {
         }
         open("/keys?tree=etcd-v2");
         assertThat(text("main")).contains("No keys", "Only its own clients").doesNotContain("New key");
+    }
+
+    @Test
+    void showsAndOffersToCopyWhatAClientOfEtcdV2Wrote() {
+        String key = "/" + namespace + "/a";
+        assertThat(send(withToken(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + etcdPort() + "/v2/keys" + key
+                + "?value=old&ttl=3600")), adminToken()).timeout(PATIENCE).PUT(BodyPublishers.noBody())).statusCode())
+                .isEqualTo(201);
+
+        browser.open("/console/ns/default/keys?tree=etcd-v2&prefix=/" + namespace + "/");
+        browser.click("a");
+
+        assertThat(text(".whole-value")).isEqualTo("old");
+        assertThat(text("#chosen")).doesNotContain("until it is deleted", "Delete…", "Edit…");
+        browser.click("Copy to…");
+        assertThat(text("#content")).isEqualTo("old");
     }
 
     private static String at(String key) {
