@@ -8141,7 +8141,7 @@ components:
         createRevision: {type: integer, format: int64}
         modRevision: {type: integer, format: int64, description: 'The revision that wrote it last'}
         lease: {type: string}
-        ttl: {type: string, format: duration, description: 'What the lease was granted for; told where the key is read or listed'}
+        ttl: {type: string, format: duration, description: 'What the lease was granted for, or a node of etcd v2 was given; told where the key is read or listed'}
     KeyDirectory:
       type: object
       required: [prefix, count, modRevision]

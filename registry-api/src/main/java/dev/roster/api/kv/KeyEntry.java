@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param createRevision the revision that created it
  * @param modRevision the revision that wrote it last: its entity tag
  * @param lease the lease with which it is deleted, 16 hexadecimal digits; null if it has none
- * @param ttl what that lease was granted for; told where the key is read or listed, while the lease lasts
+ * @param ttl what that lease was granted for, or a node of etcd v2 was given; told where the key is read or listed
  */
 public record KeyEntry(String key, @Nullable String value, @Nullable String valueBase64, int size, long version,
         long createRevision, long modRevision, @Nullable String lease, @Nullable Duration ttl) {

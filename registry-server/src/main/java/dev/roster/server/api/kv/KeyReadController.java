@@ -16,6 +16,7 @@ import dev.roster.server.kv.KeyBrowser;
 import dev.roster.server.kv.KeyBrowser.History;
 import dev.roster.server.kv.KeyPage;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.nodes.NodeTree;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
@@ -49,6 +50,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class KeyReadController {
     private final KeyBrowser browser;
+    private final NodeTree nodes;
     private final ReadFence fence;
     private final AnswerBudget budget;
     private final HeavyWork work;
@@ -60,8 +62,9 @@ final class KeyReadController {
     @FromQuery
     record GetQuery(@Nullable String key, @Nullable String raw, @Nullable String revision) {}
 
-    KeyReadController(KeyBrowser browser, ReadFence fence, AnswerBudget budget, HeavyWork work) {
+    KeyReadController(KeyBrowser browser, NodeTree nodes, ReadFence fence, AnswerBudget budget, HeavyWork work) {
         this.browser = browser;
+        this.nodes = nodes;
         this.fence = fence;
         this.budget = budget;
         this.work = work;
@@ -84,7 +87,7 @@ final class KeyReadController {
         ResponseEntity.BodyBuilder answer = ResponseEntity.ok().eTag(KeyConditions.tag(found));
         return raw
                 ? answer.contentType(MediaType.APPLICATION_OCTET_STREAM).body(found.value().toBytes())
-                : answer.body(entry(found, valueBytes));
+                : answer.body(entry(tree, found, valueBytes));
     }
 
     @GetMapping("/keys")
@@ -108,7 +111,7 @@ final class KeyReadController {
                 .map(entry -> new KeyDirectory(KeyRecords.text(entry.name()), entry.count(), entry.modified().value()))
                 .toList();
         RevisionHeader.set(response, page.revision().value());
-        return new KeyListing(page.revision().value(), keys.stream().map(key -> entry(key, valueBytes)).toList(),
+        return new KeyListing(page.revision().value(), keys.stream().map(key -> entry(tree, key, valueBytes)).toList(),
                 directories, count, ListingQuery.next(page));
     }
 
@@ -154,7 +157,7 @@ final class KeyReadController {
         return wanted == null ? reached : wanted;
     }
 
-    private KeyEntry entry(KeyValue key, int valueBytes) {
-        return KeyRecords.entry(key, valueBytes, browser.ttlOf(key).orElse(null));
+    private KeyEntry entry(Tree tree, KeyValue key, int valueBytes) {
+        return KeyRecords.entry(key, valueBytes, browser.ttlOf(key).or(() -> nodes.ttlOf(tree, key)).orElse(null));
     }
 }

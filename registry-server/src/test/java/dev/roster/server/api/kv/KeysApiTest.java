@@ -10,9 +10,11 @@ import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyWritten;
 import dev.roster.api.kv.KeysDeleted;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,21 @@ class KeysApiTest extends KeysOnServer {
         assertThat(names("keys?tree=etcd-v2")).isEmpty();
         assertThat(read(send(at("key-trees")), KeyTrees.class).trees())
                 .startsWith(new KeyTrees.KeyTreeSummary("keys", true, 2, 1));
+    }
+
+    @Test
+    void readsWhatClientsOfEtcdV2HaveWritten() {
+        String key = "/" + namespace;
+        URI node = URI.create("http://127.0.0.1:" + etcdPort() + "/v2/keys" + key);
+        String path = "/api/v1/namespaces/default/keys/-?key=" + key;
+        send(asAdmin("").uri(node).header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(BodyPublishers.ofString("value=up&ttl=3600")));
+
+        assertThat(read(send(asAdmin(path + "&tree=etcd-v2")), KeyEntry.class))
+                .extracting(KeyEntry::value, KeyEntry::ttl).containsExactly("up", Duration.ofHours(1));
+        assertThat(send(asAdmin(path)).statusCode()).isEqualTo(404);
+
+        send(asAdmin("").uri(node).DELETE());
     }
 
     @Test
