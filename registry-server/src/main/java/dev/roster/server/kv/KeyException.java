@@ -105,14 +105,18 @@ public abstract sealed class KeyException extends RuntimeException {
         }
     }
 
-    /** This member has as many watches as it may. */
+    /** This member, or the caller at it, has as many watches as it may. */
     public static final class TooManyWatchesException extends KeyException {
 
         private static final long serialVersionUID = 1L;
 
         /** Makes the exception. */
         public TooManyWatchesException(int most) {
-            super("this member has " + most + " watches of keys: close some, watch prefixes, or ask another member");
+            this("this member", most);
+        }
+
+        TooManyWatchesException(String who, int most) {
+            super(who + " has " + most + " watches of keys: close some, watch prefixes, or ask another member");
         }
     }
 }

@@ -42,6 +42,9 @@ public final class KeyLimits {
     /** Most watches of a member, besides those of waiting candidates: about 50 MB. */
     public static final int MAX_WATCHES = 50_000;
 
+    /** Most watches of one user at one address, so that a client that leaks them leaves some for the others. */
+    static final int MAX_WATCHES_OF_CALLER = MAX_WATCHES / 2;
+
     private KeyLimits() {}
 
     static Key checked(Key key) {

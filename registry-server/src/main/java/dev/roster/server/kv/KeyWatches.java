@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -27,6 +29,7 @@ public final class KeyWatches {
     private final InstantSource clock;
     private final int most;
     private final Semaphore places;
+    private final Map<String, Integer> byCaller = new ConcurrentHashMap<>();
     private final AtomicInteger candidates = new AtomicInteger();
 
     /** @param most watches that may be open at a time */
@@ -47,7 +50,7 @@ public final class KeyWatches {
      * @param start the first revision that is wanted, which may be in the future; 0 for the next one
      * @param ready called when there may be something to poll, once at most after each poll. All watches wait for it, so it does no more
      *     than hand the polling to a thread
-     * @throws TooManyWatchesException if this member has as many as it may
+     * @throws TooManyWatchesException if this member or the caller has as many as it may
      */
     public KeyWatch open(Caller caller, Tree tree, KeyRange range, long start, Runnable ready) {
         if (start < 0) {
@@ -57,14 +60,23 @@ public final class KeyWatches {
             // A client opens all its watches on one stream, which may be older than the grant.
             tree.require(reauthorization.present(caller), Tree.READ, range);
         }
-        return open(caller, tree, List.of(range), store.view(), start, ready, this::takePlace);
+        return open(caller, tree, List.of(range), store.view(), start, ready,
+                () -> takePlace(caller.name() + " at " + caller.address()));
     }
 
-    private Runnable takePlace() {
+    private Runnable takePlace(String caller) {
         if (!places.tryAcquire()) {
             throw new TooManyWatchesException(most);
         }
-        return places::release;
+        Runnable release = () -> {
+            byCaller.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
+            places.release();
+        };
+        if (byCaller.merge(caller, 1, Integer::sum) > KeyLimits.MAX_WATCHES_OF_CALLER) {
+            release.run();
+            throw new TooManyWatchesException(caller, KeyLimits.MAX_WATCHES_OF_CALLER);
+        }
+        return release;
     }
 
     /**

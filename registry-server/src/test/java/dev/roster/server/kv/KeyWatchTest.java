@@ -10,6 +10,7 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Revision;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,21 @@ class KeyWatchTest extends KeysFixture {
         stopped.close();
         stopped.close();
         assertThat(openWatches()).isEqualTo(open.size());
+    }
+
+    @Test
+    void leavesWatchesForOtherCallers() {
+        KeyWatches all = new KeyWatches(store, Reauthorization.open(), clock, KeyLimits.MAX_WATCHES,
+                new SimpleMeterRegistry());
+        Function<Caller, KeyWatch> open = caller -> all.open(caller, TREE, KeyRange.prefix("a"), 0, () -> {});
+        List<KeyWatch> leaked = Stream.generate(() -> open.apply(ADMIN)).limit(KeyLimits.MAX_WATCHES_OF_CALLER)
+                .toList();
+
+        assertThatThrownBy(() -> open.apply(ADMIN)).isInstanceOf(TooManyWatchesException.class);
+        assertThat(open.apply(new Caller("another", Role.READER, Caller.Means.NONE, ADMIN.address(), null)))
+                .isNotNull();
+        leaked.getFirst().close();
+        assertThat(open.apply(ADMIN)).isNotNull();
     }
 
     @Test
