@@ -84,7 +84,7 @@ class DocumentedMetricsTest {
     /** Names as Prometheus gets them: <a href="https://prometheus.io/docs/practices/naming/">with unit and kind</a>. */
     private static List<String> exported(String kind, String name, String unit) {
         return switch (kind) {
-            case "Counter" -> List.of(name + unit + "_total");
+            case "Counter", "FunctionCounter" -> List.of(name + unit + "_total");
             case "Timer" -> series(name + "_seconds");
             case "DistributionSummary" -> series(name + unit);
             default -> List.of(name + unit);

@@ -231,6 +231,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param maxWaiting Most that wait for their turn; further ones are refused with status 503.
      * @param maxBodyMemory Most memory that bodies of requests take together while they are read and worked on; further ones are
      *     refused with status 503. A body takes four times its size, an archive twice. A quarter of the heap, unless it is said.
+     *     Large unread answers about keys count too.
      */
     public record Work(@Min(1) @Max(64) @Nullable Integer threads, @DefaultValue("1000") @Min(1) int maxWaiting,
             @DefaultValue("10s") @DurationMin(millis = 100) @DurationMax(minutes = 1) Duration maxWait,
