@@ -18,6 +18,7 @@ import dev.roster.server.protocol.etcd.v3.keys.KvService;
 import dev.roster.server.protocol.etcd.v3.keys.LeaseService;
 import dev.roster.server.protocol.etcd.v3.keys.WatchService;
 import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.settings.ProtocolProperties;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -60,7 +61,7 @@ class EtcdV3Configuration {
     }
 
     @Bean
-    Routes etcdV3Routes(Headers headers, List<EtcdService> services) {
-        return EtcdV3.routes(gate, headers, services);
+    Routes etcdV3Routes(Headers headers, List<EtcdService> services, ProtocolProperties properties) {
+        return EtcdV3.routes(gate, headers, services, properties.memoryBytes(Runtime.getRuntime().maxMemory()));
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /** Makes the routes of etcd's port from calls: a method of gRPC for each, and its paths in the JSON gateway. */
@@ -26,9 +27,14 @@ public final class EtcdV3 {
         this.context = context;
     }
 
-    /** Returns the routes to all calls of some services. */
-    public static Routes routes(Gate gate, Headers headers, List<EtcdService> services) {
-        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate)));
+    /**
+    * Returns the routes to all calls of some services.
+    *
+    * @param maxQueuedBytes most that large responses may take together before the port has them
+    */
+    public static Routes routes(Gate gate, Headers headers, List<EtcdService> services, long maxQueuedBytes) {
+        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate),
+                new Semaphore(Math.clamp(maxQueuedBytes, 0, Integer.MAX_VALUE))));
         services.forEach(service -> service.calls().forEach(all::add));
         HttpHandler gateway = all::serve;
         return new Routes(Protocol.ETCD,

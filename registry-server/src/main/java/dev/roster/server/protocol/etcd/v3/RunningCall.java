@@ -7,6 +7,7 @@ import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 
 /**
  * A call from its first byte to its status, whatever carries it. Its state belongs to the thread of the connection: other threads hand
@@ -16,8 +17,12 @@ import java.util.concurrent.RejectedExecutionException;
  */
 abstract sealed class RunningCall<Q extends Message> implements Executor permits RunningRequest, RunningStream {
 
-    /** What all calls share. */
-    record Context(Gate gate, Headers headers, Statuses statuses) {}
+    /**
+    * What all calls share.
+    *
+    * @param queuedBytes room for large responses on their way to the thread of their connection, where the port begins to count them
+    */
+    record Context(Gate gate, Headers headers, Statuses statuses, Semaphore queuedBytes) {}
 
     final Context context;
     final Transport transport;
@@ -65,8 +70,13 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
 
     @Override
     public final void execute(Runnable step) {
+        handOver(() -> run(step));
+    }
+
+    /** Runs a task on the thread of the connection, even if the call is over by then. */
+    final void handOver(Runnable task) {
         try {
-            transport.peer().executor().execute(() -> run(step));
+            transport.peer().executor().execute(task);
         } catch (RejectedExecutionException _) {
             // The port has stopped, which has cancelled its calls.
         }

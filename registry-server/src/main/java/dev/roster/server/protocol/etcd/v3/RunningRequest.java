@@ -8,7 +8,6 @@ import dev.roster.server.security.Credentials;
 import io.grpc.Status;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param <Q> the request
  */
 abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
+
+    /** Smaller responses are bounded well enough by the number of calls. */
+    private static final int LARGE_BYTES = 64 * 1024;
+
     private final Call.Signature<Q> signature;
     private @Nullable Q request;
     private @Nullable Future<?> lasting;
@@ -66,16 +69,36 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
         writes = operation.trace() != Operation.Trace.READ;
         // Other work keeps its share until it is done: it goes on in the store, whether or not anybody waits.
         lasting = operation.isLasting() ? outcome : null;
-        // What is there already goes out now. In a queue, the responses to all requests of one read would take memory that nobody counts.
-        Executor then = outcome.isDone() ? this::run : this;
-        var _ = outcome.whenComplete((result, failure) -> then.execute(() -> {
-            if (failure == null) {
-                use.accept(result);
-                close(Status.OK);
+        boolean atOnce = outcome.isDone();
+        var _ = outcome.whenComplete((result, failure) -> {
+            Runnable last = () -> {
+                if (failure == null) {
+                    use.accept(result);
+                    close(Status.OK);
+                } else {
+                    fail(failure);
+                }
+            };
+            if (atOnce) {
+                run(last);
             } else {
-                fail(failure);
+                queue(last, result instanceof Message response ? response.getSerializedSize() : 0);
             }
-        }));
+        });
+    }
+
+    /** One barrier of the store may complete a thousand ranges, faster than their connections take them. */
+    private void queue(Runnable last, int bytes) {
+        if (bytes < LARGE_BYTES) {
+            execute(last);
+        } else if (context.queuedBytes().tryAcquire(bytes)) {
+            handOver(() -> {
+                context.queuedBytes().release(bytes);
+                run(last);
+            });
+        } else {
+            execute(() -> close(writes ? Statuses.ANSWER_DROPPED : Statuses.BUSY));
+        }
     }
 
     @Override

@@ -33,6 +33,9 @@ public final class Statuses {
             "too many operations in txn request");
 
     static final Status TOO_LARGE = etcd(Status.INVALID_ARGUMENT, "request is too large");
+    static final Status BUSY = etcd(Status.RESOURCE_EXHAUSTED, "too many requests");
+    static final Status ANSWER_DROPPED = roster(Status.RESOURCE_EXHAUSTED,
+            "too many large answers at once; the call was carried out, and its answer dropped");
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
     static final Status NO_CREDENTIALS = etcd(Status.INVALID_ARGUMENT, "user name is empty");
     static final Status WRONG_PASSWORD = etcd(Status.INVALID_ARGUMENT,
@@ -81,7 +84,7 @@ public final class Statuses {
         return switch (problem.kind()) {
             case UNAUTHENTICATED -> etcd(Status.UNAUTHENTICATED, "invalid auth token");
             case FORBIDDEN, CROSS_SITE_REQUEST -> etcd(Status.PERMISSION_DENIED, "permission denied");
-            case TOO_MANY_REQUESTS, OVERLOADED -> etcd(Status.RESOURCE_EXHAUSTED, "too many requests");
+            case TOO_MANY_REQUESTS, OVERLOADED -> BUSY;
             case STATE_FULL, DISK_FULL -> NO_SPACE;
             case NO_LEADER -> gate.isStopping() ? etcd(Status.UNAVAILABLE, "server stopped") : NO_LEADER;
             case OUTCOME_UNKNOWN -> TIMED_OUT;

@@ -2,9 +2,11 @@ package dev.roster.server.protocol.etcd.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.roster.etcd.EmptyRequest;
 import dev.roster.etcd.HeaderResponse;
+import dev.roster.etcd.KeyValuePair;
 import dev.roster.server.ServerTest;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.protocol.Gate;
@@ -26,6 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -49,6 +52,7 @@ class RunningCallTest extends ServerTest {
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final List<Message> sent = new ArrayList<>();
+    private final Semaphore queuedBytes = new Semaphore(250_000);
     private final AtomicLong nanos = new AtomicLong();
     private Runnable second = () -> {};
     private @Nullable String leader = "m";
@@ -157,6 +161,29 @@ class RunningCallTest extends ServerTest {
     }
 
     @Test
+    void refusesLargeResponsesThatPileUpBeforeTheirConnection() throws InterruptedException {
+        List<CompletableFuture<Message>> answers = new ArrayList<>();
+        Call<EmptyRequest> call = CALL.unary(READ, (_, _) -> {
+            answers.add(new CompletableFuture<>());
+            return answers.getLast();
+        });
+        RunningCall<EmptyRequest> first = ask(call);
+        runUntil(() -> answers.size() == 1);
+        ask(call);
+        ask(call);
+        runUntil(() -> answers.size() == 3);
+
+        answers.forEach(answer -> answer
+                .complete(KeyValuePair.newBuilder().setValue(ByteString.copyFrom(new byte[100_000])).build()));
+        first.cancel();
+        runUntil(tasks::isEmpty);
+
+        assertThat(sent).hasSize(1);
+        assertThat(end()).isEqualTo("RESOURCE_EXHAUSTED etcdserver: too many requests");
+        assertThat(queuedBytes.availablePermits()).isEqualTo(250_000);
+    }
+
+    @Test
     void stopsTheSourceOfADownloadWhoseClientHasGone() throws InterruptedException {
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         ready = false;
@@ -196,7 +223,8 @@ class RunningCallTest extends ServerTest {
         Gate gate = gates.of(Protocol.ETCD);
         Headers headers = new Headers(() -> new ClusterState("c", "m", leader, 1, 1, List.of(), 1, true), () -> 1,
                 nanos::get);
-        RunningCall<EmptyRequest> running = RunningCall.of(new RunningCall.Context(gate, headers, new Statuses(gate)),
+        RunningCall<EmptyRequest> running = RunningCall.of(
+                new RunningCall.Context(gate, headers, new Statuses(gate), queuedBytes),
                 call, new Client());
         running.start();
         return running;
