@@ -233,7 +233,7 @@ class KeysPagesTest extends ConsoleTest {
         browser.click("a");
 
         assertThat(text(".whole-value")).isEqualTo("old");
-        assertThat(text("#chosen")).doesNotContain("until it is deleted", "Delete…", "Edit…");
+        assertThat(text("#chosen")).contains("Time to live 1 h").doesNotContain("Delete…", "Edit…");
         browser.click("Copy to…");
         assertThat(text("#content")).isEqualTo("old");
     }
