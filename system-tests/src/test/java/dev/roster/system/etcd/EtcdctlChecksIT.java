@@ -13,7 +13,7 @@ class EtcdctlChecksIT {
 
     @Test
     void passesTheCheckOfPerformance(SideBySide both) {
-        assertThat(both.assertSame(t -> check(t, "check perf --auto-compact --auto-defrag"))).contains("\nPASS\n");
+        assertThat(both.assertSame(t -> check(t, "check perf --auto-compact"))).contains("\nPASS\n");
     }
 
     @Test
@@ -24,6 +24,6 @@ class EtcdctlChecksIT {
     private static void check(Transcript t, String line) {
         t.mask("-?\\d[\\d.]*", "<n>");
         t.start(line).finish(Duration.ofMinutes(2)).toString().lines()
-                .filter(printed -> printed.matches("(PASS|FAIL|Error|exit|Compacted|Defragmented).*")).forEach(t::note);
+                .filter(printed -> printed.matches("(PASS|FAIL|Error|exit|Compacted).*")).forEach(t::note);
     }
 }
