@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /** A random sequence of requests of version 2. {@code -Droster.etcd.operations} sets its length, {@code -Droster.etcd.seed} chooses another. */
@@ -46,6 +47,7 @@ class RandomV2IT {
     }
 
     @Test
+    @Timeout(600)
     void answersAsEtcdDoes() {
         System.out.println("RandomV2IT: -Droster.etcd.seed=" + seed);
         for (int i = 0; i < OPERATIONS; i++) {
