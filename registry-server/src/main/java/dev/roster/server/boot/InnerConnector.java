@@ -30,7 +30,7 @@ final class InnerConnector extends MemoryConnector {
 
     @Override
     public EndPoint.Pipe connect() {
-        MemoryEndPointPipe pipe = new MemoryEndPointPipe(getScheduler(), getByteBufferPool(),
+        MemoryEndPointPipe pipe = InnerPipes.open(getScheduler(), getByteBufferPool(),
                 task -> threads.newThread(task).start(), getLocalSocketAddress());
         pipe.setLocalEndPointMaxCapacity(MAX_PENDING_BYTES);
         pipe.setRemoteEndPointMaxCapacity(MAX_PENDING_BYTES);
