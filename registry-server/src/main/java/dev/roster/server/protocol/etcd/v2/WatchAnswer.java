@@ -2,7 +2,6 @@ package dev.roster.server.protocol.etcd.v2;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.unboundid.ldap.sdk.Entry;
 import dev.roster.server.kv.nodes.NodeEvent;
 import dev.roster.server.kv.nodes.NodeException;
 import dev.roster.server.kv.nodes.NodeWatch;
