@@ -104,7 +104,8 @@
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
         <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-        <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
+        <!-- Earlier ones cannot share tests among JVMs of a newer Java than Maven runs on: 3.6.0 then runs none, and passes. -->
+        <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
         <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
         <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
