@@ -7,7 +7,6 @@ import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.ExpireLeases;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.PutKey;
@@ -16,86 +15,14 @@ import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import dev.roster.server.store.state.StateMachine;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The leader's judgement of leases, above all when many lapse at once. Time is moved by hand, a tenth of a second a look. */
-class LeaseWardenTest {
-
-    private static final Duration TTL = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(100);
-    private static final HoldBackRules RULES = new HoldBackRules(true, 0.15, 20, Duration.ofSeconds(10),
-            Duration.ofMinutes(5));
-
-    private final StateMachine replica = StateMachine.empty();
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private long nanos = Long.MAX_VALUE - 1000;
-    private Supplier<CompletableFuture<Void>> majority = () -> CompletableFuture.completedFuture(null);
-    private final Silence silence = new Silence(() -> majority.get(), () -> nanos);
-    private LeaseWarden warden = warden(RULES);
-
-    private LeaseWarden warden(HoldBackRules rules) {
-        return new LeaseWarden(replica, this::apply, silence, () -> nanos, rules, meters);
-    }
-
-    /** Proposals wait here while it is not null. */
-    private @Nullable List<Proposal> held;
-
-    private record Proposal(Command command, CompletableFuture<CommandResult> result) {}
-
-    private CompletableFuture<CommandResult> apply(Command command) {
-        if (held != null) {
-            held.add(new Proposal(command, new CompletableFuture<>()));
-            return held.getLast().result;
-        }
-        return CompletableFuture.completedFuture(replica.apply(Instant.EPOCH, command));
-    }
-
-    @BeforeEach
-    void lead() {
-        warden.lead(1);
-    }
-
-    private static List<LeaseId> ids(int from, int to) {
-        List<LeaseId> ids = new ArrayList<>();
-        for (int id = from; id <= to; id++) {
-            ids.add(new LeaseId(id));
-        }
-        return ids;
-    }
-
-    private void grant(int number) {
-        ids(1, number).forEach(id -> apply(new GrantLease(id, TTL)));
-    }
-
-    private void pass(Duration time) {
-        for (Duration passed = Duration.ZERO; passed.compareTo(time) < 0; passed = passed.plus(LOOK)) {
-            nanos += LOOK.toNanos();
-            look();
-        }
-    }
-
-    private void look() {
-        silence.beat();
-        warden.tick();
-    }
-
-    private int alive() {
-        return replica.leases().size();
-    }
-
-    private double gauge(String name) {
-        return meters.get(name).gauge().value();
-    }
+class LeaseWardenTest extends LeaseWardenFixture {
 
     @Test
     void endsAUsualShareAtOnce() {
@@ -270,7 +197,7 @@ class LeaseWardenTest {
         assertThat(warden.isLeading()).isFalse();
         assertThat(warden.renew(ids(1, 10))).as("nobody is told that it was in time").hasSize(10);
 
-        held.forEach(claim -> replica.apply(Instant.EPOCH, claim.command));
+        held.forEach(claim -> replica.apply(Instant.EPOCH, claim.command()));
         assertThat(warden.isLeading()).isTrue();
         assertThat(warden.renew(ids(1, 10))).isEmpty();
 
@@ -286,11 +213,11 @@ class LeaseWardenTest {
         pass(Duration.ofSeconds(1));
         assertThat(held).as("one at a time").hasSize(1);
 
-        held.getFirst().result.completeExceptionally(new OutcomeUnknownException("no majority"));
+        held.getFirst().result().completeExceptionally(new OutcomeUnknownException("no majority"));
         pass(Duration.ofSeconds(1));
 
         assertThat(held).hasSize(2);
-        assertThat(held.getLast().command).isEqualTo(new ExpireLeases(5, List.of()));
+        assertThat(held.getLast().command()).isEqualTo(new ExpireLeases(5, List.of()));
     }
 
     @Test
@@ -298,7 +225,7 @@ class LeaseWardenTest {
         grant(10);
         held = new ArrayList<>();
         pass(TTL.plus(LOOK));
-        Command late = held.getFirst().command;
+        Command late = held.getFirst().command();
         assertThat(late).isInstanceOf(ExpireLeases.class);
 
         replica.apply(Instant.EPOCH, new ExpireLeases(2, List.of()));
@@ -312,13 +239,13 @@ class LeaseWardenTest {
         grant(10);
         held = new ArrayList<>();
         pass(TTL.plus(LOOK));
-        held.getFirst().result.completeExceptionally(new OutcomeUnknownException("no majority"));
+        held.getFirst().result().completeExceptionally(new OutcomeUnknownException("no majority"));
 
         assertThat(warden.renew(ids(1, 10))).hasSize(10);
         pass(LOOK);
 
         assertThat(held).as("it is tried again").hasSize(2);
-        assertThat(held.getLast().command).isEqualTo(held.getFirst().command);
+        assertThat(held.getLast().command()).isEqualTo(held.getFirst().command());
     }
 
     @Test
@@ -326,158 +253,9 @@ class LeaseWardenTest {
         grant(10);
         held = new ArrayList<>();
         pass(TTL.plus(LOOK));
-        held.getFirst().result.completeExceptionally(new StoreUnavailableException(LOOK));
+        held.getFirst().result().completeExceptionally(new StoreUnavailableException(LOOK));
 
         assertThat(warden.renew(ids(1, 10))).isEmpty();
-    }
-
-    @Test
-    void givesAFullPeriodFromWhenItServes() {
-        silence.cease();
-        grant(10);
-        pass(TTL.multipliedBy(3));
-        assertThat(alive()).as("nobody could keep them alive").isEqualTo(10);
-
-        silence.serve();
-        pass(TTL.minus(LOOK));
-        assertThat(alive()).isEqualTo(10);
-        warden.renew(ids(1, 4));
-        pass(LOOK.multipliedBy(3));
-        assertThat(alive()).isEqualTo(4);
-
-        silence.cease();
-        pass(TTL.multipliedBy(2));
-        assertThat(alive()).as("it is being stopped").isEqualTo(4);
-    }
-
-    @Test
-    void givesAFullPeriodAgainWhenAnotherMemberServesThatWasStartedTogetherWithThisOne() {
-        grant(10);
-        pass(TTL.minusSeconds(1));
-
-        silence.otherServes();
-        pass(TTL.minusSeconds(1));
-        assertThat(alive()).isEqualTo(10);
-
-        pass(Duration.ofSeconds(3));
-        assertThat(alive()).isZero();
-        grant(10);
-        pass(TTL.minusSeconds(1));
-        silence.otherServes();
-        pass(Duration.ofSeconds(3));
-        assertThat(alive()).as("a minute after this one began: others have served all the time").isZero();
-    }
-
-    @Test
-    void givesAFullPeriodAfterItHasStoodStill() {
-        grant(10);
-        pass(TTL.minusSeconds(1));
-
-        nanos += Duration.ofMinutes(5).toNanos();
-        pass(TTL.minus(LOOK));
-        assertThat(alive()).isEqualTo(10);
-
-        pass(LOOK.multipliedBy(3));
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void doesNotTakeALookThatIsALittleLateForSilence() {
-        grant(10);
-
-        for (int i = 0; i < 31; i++) {
-            nanos += Duration.ofSeconds(1).toNanos();
-            look();
-        }
-
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void doesNotTakeWorkThatIsSlowForSilence() {
-        grant(10);
-
-        for (int i = 0; i < 5; i++) {
-            for (int beats = 0; beats < 80; beats++) {
-                nanos += LOOK.toNanos();
-                silence.beat();
-            }
-            warden.tick();
-        }
-
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void endsNothingWhenItStandsStillInTheMiddleOfALook() {
-        grant(9);
-        pass(Duration.ofSeconds(1));
-        apply(new GrantLease(new LeaseId(10), TTL));
-        majority = () -> {
-            nanos += Duration.ofMinutes(5).toNanos();
-            return CompletableFuture.completedFuture(null);
-        };
-        pass(TTL.minusSeconds(1));
-        majority = () -> CompletableFuture.completedFuture(null);
-
-        assertThat(alive()).isEqualTo(10);
-        pass(TTL.minusSeconds(1));
-        assertThat(alive()).isEqualTo(10);
-        pass(Duration.ofSeconds(2));
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void endsNothingWithoutAMajorityAndGivesAFullPeriodOnceItIsThereAgain() {
-        grant(10);
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
-        majority = () -> {
-            asked.add(new CompletableFuture<>());
-            return asked.getLast();
-        };
-
-        pass(TTL.multipliedBy(3));
-        assertThat(alive()).isEqualTo(10);
-        assertThat(asked).as("one question at a time").hasSize(1);
-        asked.getFirst().completeExceptionally(new StoreUnavailableException(LOOK));
-        pass(TTL);
-        assertThat(alive()).isEqualTo(10);
-        assertThat(asked).hasSize(2);
-
-        asked.getLast().complete(null);
-        majority = () -> CompletableFuture.completedFuture(null);
-        pass(TTL);
-        assertThat(alive()).isEqualTo(10);
-        pass(LOOK.multipliedBy(2));
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void endsWhatIsOverAtOnceWhenTheMajorityAnswersInTime() {
-        grant(10);
-        CompletableFuture<Void> answer = new CompletableFuture<>();
-        majority = () -> answer;
-        pass(TTL.plus(Duration.ofMillis(500)));
-        assertThat(alive()).isEqualTo(10);
-
-        answer.complete(null);
-        pass(LOOK);
-
-        assertThat(alive()).isZero();
-    }
-
-    @Test
-    void leavesAnEndThatMayBeInTheLogAsItIsWhenTheSilenceIsOver() {
-        grant(10);
-        held = new ArrayList<>();
-        pass(TTL.plus(LOOK));
-        assertThat(held).hasSize(1);
-
-        silence.cease();
-        silence.serve();
-        pass(LOOK);
-
-        assertThat(warden.renew(ids(1, 10))).as("nobody is told that it was in time").hasSize(10);
     }
 
     @Test

@@ -1,0 +1,165 @@
+package dev.roster.server.store.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.store.Command.GrantLease;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** No lease ends while its keep-alives could not be heard. */
+class SilenceTest extends LeaseWardenFixture {
+
+    @Test
+    void givesAFullPeriodFromWhenItServes() {
+        silence.cease();
+        grant(10);
+        pass(TTL.multipliedBy(3));
+        assertThat(alive()).as("nobody could keep them alive").isEqualTo(10);
+
+        silence.serve();
+        pass(TTL.minus(LOOK));
+        assertThat(alive()).isEqualTo(10);
+        warden.renew(ids(1, 4));
+        pass(LOOK.multipliedBy(3));
+        assertThat(alive()).isEqualTo(4);
+
+        silence.cease();
+        pass(TTL.multipliedBy(2));
+        assertThat(alive()).as("it is being stopped").isEqualTo(4);
+    }
+
+    @Test
+    void givesAFullPeriodAgainWhenAnotherMemberServesThatWasStartedTogetherWithThisOne() {
+        grant(10);
+        pass(TTL.minusSeconds(1));
+
+        silence.otherServes();
+        pass(TTL.minusSeconds(1));
+        assertThat(alive()).isEqualTo(10);
+
+        pass(Duration.ofSeconds(3));
+        assertThat(alive()).isZero();
+        grant(10);
+        pass(TTL.minusSeconds(1));
+        silence.otherServes();
+        pass(Duration.ofSeconds(3));
+        assertThat(alive()).as("a minute after this one began: others have served all the time").isZero();
+    }
+
+    @Test
+    void givesAFullPeriodAfterItHasStoodStill() {
+        grant(10);
+        pass(TTL.minusSeconds(1));
+
+        nanos += Duration.ofMinutes(5).toNanos();
+        pass(TTL.minus(LOOK));
+        assertThat(alive()).isEqualTo(10);
+
+        pass(LOOK.multipliedBy(3));
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void doesNotTakeALookThatIsALittleLateForSilence() {
+        grant(10);
+
+        for (int i = 0; i < 31; i++) {
+            nanos += Duration.ofSeconds(1).toNanos();
+            look();
+        }
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void doesNotTakeWorkThatIsSlowForSilence() {
+        grant(10);
+
+        for (int i = 0; i < 5; i++) {
+            for (int beats = 0; beats < 80; beats++) {
+                nanos += LOOK.toNanos();
+                silence.beat();
+            }
+            warden.tick();
+        }
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void endsNothingWhenItStandsStillInTheMiddleOfALook() {
+        grant(9);
+        pass(Duration.ofSeconds(1));
+        apply(new GrantLease(new LeaseId(10), TTL));
+        majority = () -> {
+            nanos += Duration.ofMinutes(5).toNanos();
+            return CompletableFuture.completedFuture(null);
+        };
+        pass(TTL.minusSeconds(1));
+        majority = () -> CompletableFuture.completedFuture(null);
+
+        assertThat(alive()).isEqualTo(10);
+        pass(TTL.minusSeconds(1));
+        assertThat(alive()).isEqualTo(10);
+        pass(Duration.ofSeconds(2));
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void endsNothingWithoutAMajorityAndGivesAFullPeriodOnceItIsThereAgain() {
+        grant(10);
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        majority = () -> {
+            asked.add(new CompletableFuture<>());
+            return asked.getLast();
+        };
+
+        pass(TTL.multipliedBy(3));
+        assertThat(alive()).isEqualTo(10);
+        assertThat(asked).as("one question at a time").hasSize(1);
+        asked.getFirst().completeExceptionally(new StoreUnavailableException(LOOK));
+        pass(TTL);
+        assertThat(alive()).isEqualTo(10);
+        assertThat(asked).hasSize(2);
+
+        asked.getLast().complete(null);
+        majority = () -> CompletableFuture.completedFuture(null);
+        pass(TTL);
+        assertThat(alive()).isEqualTo(10);
+        pass(LOOK.multipliedBy(2));
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void endsWhatIsOverAtOnceWhenTheMajorityAnswersInTime() {
+        grant(10);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        majority = () -> answer;
+        pass(TTL.plus(Duration.ofMillis(500)));
+        assertThat(alive()).isEqualTo(10);
+
+        answer.complete(null);
+        pass(LOOK);
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void leavesAnEndThatMayBeInTheLogAsItIsWhenTheSilenceIsOver() {
+        grant(10);
+        held = new ArrayList<>();
+        pass(TTL.plus(LOOK));
+        assertThat(held).hasSize(1);
+
+        silence.cease();
+        silence.serve();
+        pass(LOOK);
+
+        assertThat(warden.renew(ids(1, 10))).as("nobody is told that it was in time").hasSize(10);
+    }
+}
