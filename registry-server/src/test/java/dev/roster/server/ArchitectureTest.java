@@ -251,7 +251,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void edgesKnowOfTheStoreOnlyItsValues() {
+    void edgesDoNotKnowTheStore() {
+        check(noClasses().that().resideInAnyPackage(in("api.."), in("protocol..")).and()
+                .resideOutsideOfPackages(in("api.kv"), in("api.watch"), in("api.wire"), in("protocol.etcd.."))
+                .should().dependOnClassesThat().resideInAPackage(in("store.."))
+                .because("features speak in their own words; only for raw keys these are the values of the store"));
+    }
+
+    @Test
+    void edgesOfKeysKnowOfTheStoreOnlyItsValues() {
         Set<String> values = Set.of("Key", "Value", "KeyRange", "KeyValue", "KeyEvent", "KeyQuery", "Compare", "Txn",
                 "Operation",
                 "OperationResult", "CommandResult", "Revision", "LeaseId", "Lease", "StoreException");
