@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
@@ -103,7 +104,27 @@ final class PortFixture implements AutoCloseable {
     }
 
     static Future<byte[]> call(ManagedChannel channel, MethodDescriptor<byte[], byte[]> method, int bytes) {
-        return ClientCalls.futureUnaryCall(channel.newCall(method, CallOptions.DEFAULT), new byte[bytes]);
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        ClientCalls.asyncUnaryCall(channel.newCall(method, CallOptions.DEFAULT), new byte[bytes],
+                new StreamObserver<>() {
+                    private byte[] received;
+
+                    @Override
+                    public void onNext(byte[] value) {
+                        received = value;
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        answer.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        answer.complete(received);
+                    }
+                });
+        return answer;
     }
 
     static void answer(StreamObserver<byte[]> call, byte[] answer) {
