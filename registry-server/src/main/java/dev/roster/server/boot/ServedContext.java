@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.web.LeavingFilter;
 import java.time.Duration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -10,6 +11,9 @@ import org.springframework.context.ConfigurableApplicationContext;
  * requests. The store goes on meanwhile.
  */
 final class ServedContext implements Departure.Service {
+    /** Long enough for a busy writer to be refused once, and to turn to another member. */
+    private static final Duration TURNING_AWAY = Duration.ofSeconds(1);
+
     private final ConfigurableApplicationContext context;
 
     ServedContext(ConfigurableApplicationContext context) {
@@ -19,8 +23,12 @@ final class ServedContext implements Departure.Service {
     @Override
     public void giveNotice(Duration notice) {
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+        pause(notice);
+    }
+
+    private static void pause(Duration time) {
         try {
-            Thread.sleep(notice);
+            Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -28,11 +36,14 @@ final class ServedContext implements Departure.Service {
 
     @Override
     public void cease() {
+        context.getBean(LeavingFilter.class).setLeaving(true);
+        pause(TURNING_AWAY);
         context.stop();
     }
 
     @Override
     public void resume() {
+        context.getBean(LeavingFilter.class).setLeaving(false);
         context.start();
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
     }

@@ -1,0 +1,50 @@
+package dev.roster.server.web;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Sends writers to another member shortly before this one closes its connections. A change that is refused can be repeated elsewhere.
+ * One whose connection closes cannot, since its caller does not know whether it was made.
+ */
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE + 21)
+public final class LeavingFilter extends OncePerRequestFilter {
+
+    /** So much of a body is read first: a connection that closes with unread bytes may take the answer with it. */
+    private static final int READ_BYTES = 16 * 1024;
+
+    private final ProblemWriter problems;
+    private volatile boolean leaving;
+
+    LeavingFilter(ProblemWriter problems) {
+        this.problems = problems;
+    }
+
+    /** Begins to refuse changes, or ceases to. */
+    public void setLeaving(boolean leaving) {
+        this.leaving = leaving;
+    }
+
+    @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return !leaving || !ApiPaths.isApi(request) || request.getMethod().equals("GET")
+                || request.getMethod().equals("HEAD");
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException {
+        request.getInputStream().readNBytes(READ_BYTES);
+        problems.write(request, response, ProblemReport
+                .of(ProblemKind.OVERLOADED, "This member leaves the cluster; nothing was changed. Ask another member")
+                .withRetryAfter(Duration.ofSeconds(1)));
+    }
+}
