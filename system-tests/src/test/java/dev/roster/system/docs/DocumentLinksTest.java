@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,12 +105,24 @@ class DocumentLinksTest {
     }
 
     private static List<Path> files(Predicate<String> chosen) throws IOException {
-        try (Stream<Path> files = Files.walk(PROJECT)) {
-            return files.filter(file -> {
-                var path = PROJECT.relativize(file).toString();
-                return chosen.test(path) && !path.contains("target/") && !path.contains("node_modules/")
-                        && !path.startsWith(".");
-            }).sorted().toList();
+        List<Path> found = new ArrayList<>();
+        collect(PROJECT, found);
+        return found.stream().filter(file -> chosen.test(PROJECT.relativize(file).toString())).sorted().toList();
+    }
+
+    /** Stays out of what is built, where files of other tests come and go. */
+    private static void collect(Path directory, List<Path> found) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.toList()) {
+                if (PROJECT.relativize(entry).toString().startsWith(".") || entry.endsWith("target")
+                        || entry.endsWith("node_modules")) {
+                    continue;
+                }
+                found.add(entry);
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    collect(entry, found);
+                }
+            }
         }
     }
 }
