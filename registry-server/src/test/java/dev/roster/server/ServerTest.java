@@ -62,8 +62,10 @@ public abstract class ServerTest {
     @DynamicPropertySource
     static void useOwnDirectoryAndPorts(DynamicPropertyRegistry registry) {
         registry.add("roster.data-dir", DATA::toString);
-        registry.add("roster.protocol.enabled", () -> "etcd");
-        registry.add("roster.protocol.etcd.port", () -> 0);
+        registry.add("roster.protocol.enabled", () -> "etcd,eureka,config,consul,dns");
+        for (Protocol protocol : Protocol.values()) {
+            registry.add("roster.protocol." + protocol.label() + ".port", () -> 0);
+        }
     }
 
     @BeforeEach
@@ -83,9 +85,14 @@ public abstract class ServerTest {
         return port;
     }
 
+    /** Returns the port for clients of a protocol. */
+    protected final int port(Protocol protocol) {
+        return ports.url(protocol).orElseThrow().getPort();
+    }
+
     /** Returns the port for clients of etcd. */
     protected final int etcdPort() {
-        return ports.url(Protocol.ETCD).orElseThrow().getPort();
+        return port(Protocol.ETCD);
     }
 
     /** Returns a token of the first admin that all tests share, so none revokes it. */

@@ -5,7 +5,15 @@ import java.util.Locale;
 /** The protocols of other systems that a member can speak. */
 public enum Protocol {
     /** etcd v3 and v2. */
-    ETCD;
+    ETCD,
+    /** Netflix Eureka. */
+    EUREKA,
+    /** Spring Cloud Config. */
+    CONFIG,
+    /** Consul's HTTP API. */
+    CONSUL,
+    /** DNS, with Consul's names. */
+    DNS;
 
     /** Returns its name in settings, metrics and the audit log. */
     public String label() {

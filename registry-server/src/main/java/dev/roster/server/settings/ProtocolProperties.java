@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
@@ -27,7 +28,8 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Protocols of other systems, for their own clients.
  *
- * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd}.
+ * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd},
+ *     {@code eureka}, {@code config}, {@code consul}, {@code dns}.
  * @param portOffset Added to the port of each protocol, for several members on one machine.
  * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. Unless it is said,
  *     {@code server.address}; if that is all addresses, the host by which the other members know this one, or the name of the machine.
@@ -39,6 +41,10 @@ import org.springframework.validation.annotation.Validated;
  * @param maxMemory Most memory that requests and unsent answers hold together, {@code 64MB} or more. An eighth of the heap, unless it is said.
  * @param threads How many threads serve the connections. As many as there are processors, unless it is said.
  * @param etcd Clients of etcd, v3 and v2.
+ * @param eureka Clients of Eureka.
+ * @param config Clients of Spring Cloud Config.
+ * @param consul Clients of Consul.
+ * @param dns Resolvers that ask by DNS.
  */
 @Validated
 @ConfigurationProperties("roster.protocol")
@@ -48,13 +54,16 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") AuditDetail audit,
         @DefaultValue("10000") @Min(2) int maxConnections, @Nullable DataSize maxMemory,
         @Min(1) @Max(256) @Nullable Integer threads,
-        @DefaultValue @Valid Etcd etcd) {
+        @DefaultValue @Valid Etcd etcd,
+        @DefaultValue @Valid @NestedConfigurationProperty EurekaProperties eureka,
+        @DefaultValue @Valid @NestedConfigurationProperty ConfigProperties config,
+        @DefaultValue @Valid @NestedConfigurationProperty ConsulProperties consul,
+        @DefaultValue @Valid @NestedConfigurationProperty DnsProperties dns) {
 
     /** Room for the largest answer, twice. */
     private static final DataSize MIN_MEMORY = DataSize.ofMegabytes(64);
 
-    private static final Set<String> NOT_BUILT = Set.of("eureka", "config", "consul", "dns", "nacos", "zookeeper",
-            "apollo");
+    private static final Set<String> NOT_BUILT = Set.of("nacos", "zookeeper", "apollo");
 
     public ProtocolProperties {
         enabled = enabled.stream().filter(name -> !name.isBlank()).toList();
@@ -78,8 +87,9 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         String namespace();
 
         /** Returns where clients reach the port, null if that follows from the advertised host. */
-        @Nullable
-        URI advertisedUrl();
+        default @Nullable URI advertisedUrl() {
+            return null;
+        }
     }
 
     /**
@@ -114,6 +124,10 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
             Protocol protocol = named(name);
             protocols.put(protocol, switch (protocol) {
                 case ETCD -> etcd;
+                case EUREKA -> eureka;
+                case CONFIG -> config;
+                case CONSUL -> consul;
+                case DNS -> dns;
             });
         }
         return protocols;
@@ -150,7 +164,7 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         }
     }
 
-    private static void checkUrl(@Nullable URI url) {
+    static void checkUrl(@Nullable URI url) {
         if (url != null && (url.getHost() == null || !url.toString().matches("https?://[^/?#@]+"))) {
             throw new IllegalArgumentException("advertised-url is " + url
                     + ", expected scheme, host and port, such as https://roster-1.example.org:2379");

@@ -21,8 +21,11 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Came with keys: grants of the kind {@code kv}, in tokens too; quotas of keys; and leases of more than a day. */
     public static final DataVersion KEYS = new DataVersion(3);
 
+    /** Came with the clients of Eureka and Consul: the origin of an instance, Consul's keys, and namespaces that follow Git. */
+    public static final DataVersion ORIGINS = new DataVersion(4);
+
     /** What this program knows. */
-    public static final DataVersion NEWEST = KEYS;
+    public static final DataVersion NEWEST = ORIGINS;
 
     public DataVersion {
         if (number < 1) {

@@ -36,7 +36,7 @@ class RollingUpgradeIT {
     private static final long SEED = Long.getLong("roster.upgrade.seed", System.nanoTime());
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     /** The newest data version that members of today know; they write the first one until somebody is granted something. */
-    private static final String NEWEST = "3";
+    private static final String NEWEST = "4";
     private static final int CLIENTS = 12;
     private static final int INSTANCES_OF_EACH = 16;
     private static final int MOST_EVENTS = 50;
