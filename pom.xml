@@ -68,6 +68,7 @@
         <atomix.version>3.1.12</atomix.version>
         <axe.version>4.11.0</axe.version>
         <bouncycastle.version>1.87</bouncycastle.version>
+        <dnsjava.version>3.7.1</dnsjava.version>
         <errorprone.version>2.49.0</errorprone.version>
         <guava.version>33.8.0-jre</guava.version>
         <classgraph.version>4.8.184</classgraph.version>
@@ -303,6 +304,13 @@
                 <groupId>io.github.classgraph</groupId>
                 <artifactId>classgraph</artifactId>
                 <version>${classgraph.version}</version>
+            </dependency>
+
+            <!-- Messages of DNS -->
+            <dependency>
+                <groupId>dnsjava</groupId>
+                <artifactId>dnsjava</artifactId>
+                <version>${dnsjava.version}</version>
             </dependency>
 
             <!-- The commands of the server's jar -->
