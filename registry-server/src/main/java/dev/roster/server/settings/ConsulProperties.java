@@ -3,6 +3,7 @@ package dev.roster.server.settings;
 import dev.roster.server.argument.NamespaceName;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -10,9 +11,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param port Port for HTTP; 0 takes any that is free.
  * @param namespace Namespace of the services and keys.
+ * @param datacenter Name of the one datacenter, by HTTP and in DNS.
  */
 public record ConsulProperties(@DefaultValue("8500") @Min(0) @Max(65535) int port,
-        @DefaultValue("default") String namespace)
+        @DefaultValue("default") String namespace,
+        @DefaultValue("dc1") @Pattern(regexp = "[a-z0-9_-]{1,63}") String datacenter)
         implements
             ProtocolProperties.Listener {
 
