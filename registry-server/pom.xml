@@ -18,8 +18,8 @@
         <maven.compiler.release>25</maven.compiler.release>
         <!-- Users run it, and write no code against it. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <!-- Tests that share a server run one after the other, which keeps only one processor busy. -->
-        <forkCount>2</forkCount>
+        <!-- Tests that share a server run one after the other, and wait a third of the time. -->
+        <forkCount>3</forkCount>
     </properties>
 
     <dependencies>

@@ -14,9 +14,9 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class FreePorts {
 
-    /** Each of the two JVMs that run tests side by side has a range of its own. */
-    private static final int FIRST = Integer.getInteger("roster.test.jvm", 1) % 2 == 1 ? 20_000 : 26_000;
-    private static final int LAST = FIRST + 6_000;
+    /** Each of the three JVMs that run tests side by side has a range of its own. */
+    private static final int FIRST = 20_000 + Integer.getInteger("roster.test.jvm", 1) % 3 * 4_000;
+    private static final int LAST = FIRST + 4_000;
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private FreePorts() {}
