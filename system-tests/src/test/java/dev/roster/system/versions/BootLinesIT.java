@@ -9,6 +9,7 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.security.Role;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
+import dev.roster.system.JavaProcess;
 import dev.roster.test.RosterServerExtension;
 import java.io.File;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.roster.system.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.JavaProcess;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.roster.system.versions;
+package dev.roster.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  *
  * @param log holds what it has printed
  */
-record JavaProcess(Process process, Path log) implements AutoCloseable {
+public record JavaProcess(Process process, Path log) implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** Starts it in a directory, or skips the test on a machine without that Java. */
-    static JavaProcess start(int java, Path directory, List<String> arguments) throws IOException {
+    public static JavaProcess start(int java, Path directory, List<String> arguments) throws IOException {
         Optional<Path> home = home(java);
         assumeTrue(home.isPresent(), "there is no Java " + java + " here: set JAVA_" + java + "_HOME");
         List<String> command = new ArrayList<>(
@@ -36,7 +36,7 @@ record JavaProcess(Process process, Path log) implements AutoCloseable {
     }
 
     /** Returns the home of a Java: that of the tests, that of a variable, or one beside that of the tests. */
-    static Optional<Path> home(int java) throws IOException {
+    public static Optional<Path> home(int java) throws IOException {
         Path own = Path.of(System.getProperty("java.home"));
         if (java == Runtime.version().feature()) {
             return Optional.of(own);
@@ -49,11 +49,11 @@ record JavaProcess(Process process, Path log) implements AutoCloseable {
         }
     }
 
-    String output() {
+    public String output() {
         return contentOf(log.toFile());
     }
 
-    int awaitExit() throws InterruptedException {
+    public int awaitExit() throws InterruptedException {
         assertThat(process.waitFor(PATIENCE)).as(this::output).isTrue();
         return process.exitValue();
     }
