@@ -1,0 +1,80 @@
+package dev.roster.server.protocol.consul;
+
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemMapping;
+import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.ProblemTable;
+import java.time.Duration;
+import java.util.Objects;
+
+/** A refusal in Consul's words: a status and a sentence. An ordinary answer, so it has no stack trace. */
+public final class ConsulError extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Most characters of a value that a refusal repeats. */
+    private static final int MAX_SHOWN = 100;
+
+    private final int status;
+
+    /** Makes it. */
+    public ConsulError(int status, String message) {
+        super(message, null, false, false);
+        this.status = status;
+    }
+
+    /** Refuses a value. Consul's own sentences begin alike, as in "Invalid index". */
+    public static ConsulError invalid(String what, String value, String expected) {
+        String shown = value.length() > MAX_SHOWN ? value.substring(0, MAX_SHOWN) + "…" : value;
+        return new ConsulError(400, "Invalid " + what + " '" + shown + "', expected " + expected);
+    }
+
+    /** Returns what a client is told of any failure. */
+    static Reply replyTo(Throwable failure, Gate gate) {
+        if (ProblemTable.unwrap(failure) instanceof ConsulError error) {
+            return Reply.text(error.status, String.valueOf(error.getMessage()));
+        }
+        ProblemReport problem = gate.problem(failure);
+        Reply reply = switch (problem.kind()) {
+            case UNAUTHENTICATED -> Reply.text(403, "ACL not found: " + problem.detail());
+            case FORBIDDEN, CROSS_SITE_REQUEST -> Reply.text(403, "Permission denied: " + problem.detail());
+            // Go's client keeps a lock through a 500, and gives it up at any other status.
+            case NO_LEADER -> Reply.text(500, "No cluster leader");
+            // Clients and proxies repeat a request after a 503.
+            case OUTCOME_UNKNOWN -> Reply.text(500, problem.detail());
+            default -> Reply.text(problem.kind().status(), problem.detail() + given(problem));
+        };
+        if (reply.status() != 503 && reply.status() != 429) {
+            return reply;
+        }
+        Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
+        return reply.withHeader("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
+    }
+
+    private static String given(ProblemReport problem) {
+        return problem.violations().stream().filter(violation -> violation.value() != null).findFirst()
+                .map(violation -> " (given: " + violation.value() + ")").orElse("");
+    }
+
+    /** Names these refusals in metrics and the audit log, where they are not to look like failures of the server. */
+    public static final class Problems implements ProblemMapping<ConsulError> {
+
+        @Override
+        public Class<ConsulError> family() {
+            return ConsulError.class;
+        }
+
+        @Override
+        public ProblemReport report(ConsulError error) {
+            return ProblemReport.of(switch (error.status) {
+                case 403 -> ProblemKind.FORBIDDEN;
+                case 404 -> ProblemKind.NOT_FOUND;
+                case 409 -> ProblemKind.CONFLICT;
+                case 413 -> ProblemKind.BODY_TOO_LARGE;
+                case 429, 503 -> ProblemKind.OVERLOADED;
+                default -> ProblemKind.INVALID_ARGUMENT;
+            }, error.getMessage());
+        }
+    }
+}
