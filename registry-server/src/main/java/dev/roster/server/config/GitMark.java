@@ -1,0 +1,27 @@
+package dev.roster.server.config;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+
+/** The key that a namespace has while it follows a Git repository. While it is there, items change only together with the repository. */
+public final class GitMark {
+    private static final String SOURCE = "config/git/source/";
+
+    private GitMark() {}
+
+    /** Returns the key of a namespace. */
+    public static Key of(NamespaceName namespace) {
+        return Key.of(SOURCE + namespace);
+    }
+
+    /** Returns the range of the keys of all namespaces. */
+    public static KeyRange all() {
+        return KeyRange.prefix(SOURCE);
+    }
+
+    /** Returns the namespace that a key of {@link #all()} is of. */
+    public static NamespaceName namespace(Key key) {
+        return new NamespaceName(key.utf8().substring(SOURCE.length()));
+    }
+}

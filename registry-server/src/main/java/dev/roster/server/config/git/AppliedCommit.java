@@ -1,0 +1,41 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The commit that the items of a namespace are of.
+ *
+ * @param location where it was found
+ * @param at when it was published
+ * @param notes what was passed over, or is read otherwise than its author may think
+ */
+public record AppliedCommit(GitLocation location, Commit commit, Instant at, List<Remark> notes) {
+    private static final int VERSION = 1;
+
+    public AppliedCommit {
+        notes = Remark.kept(notes);
+    }
+
+    static Optional<AppliedCommit> find(ReadView view, NamespaceName namespace) {
+        return view.find(GitKeys.applied(namespace)).map(stored -> read(stored.value()));
+    }
+
+    Value toValue() {
+        return Remark.write(commit.write(location.write(new ValueWriter(VERSION))).instant(at), notes).toValue();
+    }
+
+    static AppliedCommit read(Value value) {
+        ValueReader reader = new ValueReader(value, VERSION);
+        AppliedCommit applied = new AppliedCommit(GitLocation.read(reader), Commit.read(reader), reader.instant("at"),
+                Remark.read(reader));
+        reader.end();
+        return applied;
+    }
+}

@@ -1,0 +1,43 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+
+/**
+ * A commit of a repository. Anybody who can push chooses its texts, so they are cut, and have no control characters.
+ *
+ * @param id 40 hexadecimal digits
+ * @param author the name that the commit gives; nobody has checked it
+ * @param subject the first line of its message
+ */
+public record Commit(String id, String author, String subject) {
+    private static final int MAX_AUTHOR_CHARACTERS = 64;
+    private static final int MAX_SUBJECT_CHARACTERS = 200;
+
+    public Commit {
+        author = line(author, MAX_AUTHOR_CHARACTERS);
+        subject = line(subject, MAX_SUBJECT_CHARACTERS);
+    }
+
+    /** Returns the comment of the versions that this commit makes. */
+    String comment() {
+        return (subject + " (commit " + id + ")").strip();
+    }
+
+    /** Returns the beginning of a stranger's text as one line that can be stored and logged. */
+    static String line(String text, int maxCharacters) {
+        StringBuilder line = new StringBuilder();
+        text.codePoints().limit(maxCharacters)
+                .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? ' ' : c)
+                .forEach(line::appendCodePoint);
+        return line.toString();
+    }
+
+    ValueWriter write(ValueWriter writer) {
+        return writer.text(id).text(author).text(subject);
+    }
+
+    static Commit read(ValueReader reader) {
+        return new Commit(reader.text("id"), reader.text("author"), reader.text("subject"));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.GitMark;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The keys of namespaces that follow Git, see the package's description. */
+final class GitKeys {
+    static final String PARTS = "config/git/parts/";
+    private static final String FILE = "config/git/file/";
+
+    private GitKeys() {}
+
+    static Key applied(NamespaceName namespace) {
+        return Key.of("config/git/applied/" + namespace);
+    }
+
+    static Key fetch(NamespaceName namespace) {
+        return Key.of("config/git/fetch/" + namespace);
+    }
+
+    static Key request(NamespaceName namespace) {
+        return Key.of("config/git/request/" + namespace);
+    }
+
+    static Key file(NamespaceName namespace, String path) {
+        return Key.of(FILE + namespace + '/' + path);
+    }
+
+    static KeyRange files(NamespaceName namespace) {
+        return KeyRange.prefix(file(namespace, ""));
+    }
+
+    static String path(Key file) {
+        String text = file.utf8();
+        return text.substring(text.indexOf('/', FILE.length()) + 1);
+    }
+
+    /** Returns the namespaces that follow a repository, by name. */
+    static List<NamespaceName> following(ReadView view) {
+        return view.read(GitMark.all(), Integer.MAX_VALUE).keys().stream()
+                .map(source -> GitMark.namespace(source.key())).toList();
+    }
+
+    /** Returns what holds as long as keys are as a view shows them. */
+    static List<Compare> unchanged(ReadView view, Key... keys) {
+        return Stream.of(keys).map(key -> view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
+                .orElseGet(() -> Compare.absent(key))).toList();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.store.ReadView;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of the commit that a namespace has, at one revision. Checks no access. May be used as long as its view of the store. */
+public final class GitTree {
+    /** Longest path of a file; in UTF-8 it fits a key. */
+    static final int MAX_PATH_CHARACTERS = 512;
+
+    private final ReadView view;
+    private final NamespaceName namespace;
+    private final AppliedCommit applied;
+
+    private GitTree(ReadView view, NamespaceName namespace, AppliedCommit applied) {
+        this.view = view;
+        this.namespace = namespace;
+        this.applied = applied;
+    }
+
+    /** Returns the files of a namespace, empty if it follows no repository or has no commit yet. */
+    public static Optional<GitTree> find(ReadView view, NamespaceName namespace) {
+        return AppliedCommit.find(view, namespace).map(applied -> new GitTree(view, namespace, applied));
+    }
+
+    /** Returns those of all namespaces that have a commit, by namespace. */
+    public static List<GitTree> all(ReadView view) {
+        return GitKeys.following(view).stream().flatMap(namespace -> find(view, namespace).stream()).toList();
+    }
+
+    public NamespaceName namespace() {
+        return namespace;
+    }
+
+    public String url() {
+        return applied.location().url();
+    }
+
+    public String branch() {
+        return applied.location().branch();
+    }
+
+    /** Returns the folder of the repository that all paths are below, empty for its top. */
+    public String folder() {
+        return applied.location().folder();
+    }
+
+    /** Returns the id of the commit. */
+    public String commit() {
+        return applied.commit().id();
+    }
+
+    /** Returns the search paths as they were written. The top is always searched, and is not among them. */
+    public List<String> searchPaths() {
+        return applied.location().searchPaths();
+    }
+
+    /** Returns the folders that hold a file, sorted; the top is the empty one. It looks at every file. */
+    public List<String> folders() {
+        return view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys().stream()
+                .map(file -> GitKeys.path(file.key()))
+                .map(path -> path.substring(0, Math.max(0, path.lastIndexOf('/')))).distinct().sorted().toList();
+    }
+
+    /** Returns the item that holds a file, empty if there is no such file. */
+    public Optional<ItemKey> item(String path) {
+        return path.length() > MAX_PATH_CHARACTERS
+                ? Optional.empty()
+                : view.find(GitKeys.file(namespace, path))
+                        .map(file -> new ItemKey(namespace, TrackedFile.read(file.value()).item()));
+    }
+}
