@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Peers;
@@ -11,6 +12,7 @@ import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceHistory;
 import dev.roster.server.registry.InstanceStates;
+import dev.roster.server.registry.LapsedReports;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.RegistryCensus;
@@ -120,6 +122,17 @@ class RegistryConfiguration {
                 keeper.tick();
             }
         }, Duration.ofSeconds(1), keeper::leave);
+    }
+
+    @Bean
+    LapsedReports lapsedReports(Store store, InstanceHealth health, ClusterView cluster, CheckKeeper keeper) {
+        return new LapsedReports(store, health, () -> cluster.state().member().equals(cluster.state().leader()),
+                keeper::countExpired);
+    }
+
+    @Bean
+    Ticker lapseTicker(LapsedReports reports) {
+        return new Ticker("lapse-ticker", reports::tick, Duration.ofMillis(100));
     }
 
     @Bean

@@ -11,6 +11,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
@@ -20,17 +21,19 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes results of checks. Only a change of status is written, and another reason for a check that does not pass, from time to
- * time; what an instance reports again and again renews a lease, as heartbeats do. May be used by any thread; all methods but {@link #isReported} wait for the store.
+ * time; what an instance reports again and again renews a lease, as heartbeats do. May be used by any thread; all methods but
+ * {@link #isReported} and {@link #expire} wait for the store.
  *
  * <h2>How a report expires</h2>
  * Beside its instance a reported check has a key of its own, attached to a lease with the time to live of the check. A report
- * renews it. The key is gone when the lease has ended: that is what {@link #isReported} tells whoever judges such checks, and
- * who then records that the check is critical. So deadlines of reports are held back, and outlive members, as those of
+ * renews it. The key is gone when the lease has ended: {@link LapsedReports}, or else whoever judges the instance,
+ * then records that the check is critical. So deadlines of reports are held back, and outlive members, as those of
  * instances do.
  */
 public final class InstanceHealth {
@@ -40,6 +43,8 @@ public final class InstanceHealth {
 
     /** What is told of a check for which its instance gives no reason. */
     private static final String UNEXPLAINED = "the instance gave no reason";
+
+    private static final String EXPIRED = "no report came in time";
 
     private final Store store;
     private final InstantSource clock;
@@ -75,9 +80,10 @@ public final class InstanceHealth {
         if (!(known.check().method() instanceof CheckMethod.Report method)) {
             throw new CheckNotFoundException(instance, check);
         }
-        if (status != CheckStatus.CRITICAL) {
-            // Before the status: else it could be judged by a report that has expired.
-            renew(RegistryKeys.of(instance, check), method.ttl());
+        // Before the status: else it could be judged by a report that has expired.
+        if (status != CheckStatus.CRITICAL && !renew(RegistryKeys.of(instance, check), method.ttl())) {
+            // The end of the report before may have been recorded meanwhile.
+            known = state(present(instance), check);
         }
         String said = output.isBlank() && status != CheckStatus.PASSING ? UNEXPLAINED : output;
         if (isNews(instance, known, status, said)) {
@@ -111,6 +117,30 @@ public final class InstanceHealth {
                         : state,
                 now, rules));
         return !update.after().equals(update.before());
+    }
+
+    /**
+     * Records that no report came in time, unless a report or another change of the instance comes first.
+     *
+     * @return whether it was recorded
+     */
+    public CompletableFuture<Boolean> expire(InstanceKey instance, Check check) {
+        Key key = RegistryKeys.of(instance);
+        @Nullable
+        KeyValue seen = store.view().find(key).orElse(null);
+        if (seen == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        RegisteredInstance before = InstanceRecord.read(seen);
+        if (before.checks().stream()
+                .noneMatch(state -> state.check().equals(check) && state.status() != CheckStatus.CRITICAL)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Instant now = clock.instant();
+        RegisteredInstance after = before.withCheck(check.id(),
+                state -> state.changed(CheckStatus.CRITICAL, EXPIRED, now), now, rules(instance));
+        return store.commit(GuardedWrite.ifUnchanged(key, seen, RegistryKeys.of(instance, check.id()), null,
+                UpdateKey.keepingLease(key, InstanceRecord.write(after)))).thenApply(TxnResult::succeeded);
     }
 
     /** Tells whether an instance stays out because it flapped, and has been steady for long enough since. */
@@ -166,16 +196,18 @@ public final class InstanceHealth {
                 .orElseThrow(() -> new CheckNotFoundException(instance.key(), check));
     }
 
-    private void renew(Key key, Duration ttl) {
+    /** Returns whether the report before still held. */
+    private boolean renew(Key key, Duration ttl) {
         LeaseId known = store.view().find(key).map(KeyValue::lease).orElse(LeaseId.NONE);
         if (!known.isNone() && Outcome.await(store.keepAlive(Set.of(known))).isEmpty()) {
-            return;
+            return true;
         }
         LeaseId lease = drawLease();
         var granted = store.grant(new GrantLease(lease, ttl));
         var put = store.commit(Txn.of(new PutKey(key, Value.EMPTY, lease).withoutPrevious()));
         Outcome.await(granted);
         TxnResult _ = Outcome.await(put);
+        return false;
     }
 
     private LeaseId drawLease() {

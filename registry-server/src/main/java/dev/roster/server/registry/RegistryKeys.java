@@ -28,6 +28,17 @@ final class RegistryKeys {
                 + instance.id() + BEFORE_ID + check);
     }
 
+    /** Returns the range of all reports that hold. */
+    static KeyRange reports() {
+        return KeyRange.prefix(REPORTS);
+    }
+
+    /** Reads which instance the key of a report is of. */
+    static InstanceKey reporter(Key report) {
+        String text = report.utf8();
+        return read(Key.of(ROOT + text.substring(REPORTS.length(), text.lastIndexOf(BEFORE_ID))));
+    }
+
     /** Returns the key that is there while a host is in maintenance. */
     static Key ofHost(NamespaceName namespace, String host) {
         return Key.of(HOSTS + namespace + '/' + host);

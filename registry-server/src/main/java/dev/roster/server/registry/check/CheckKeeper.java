@@ -9,6 +9,7 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
@@ -43,8 +44,6 @@ public final class CheckKeeper implements AutoCloseable {
 
     /** Most changes recorded at the same time, so that a failure of thousands does not fill the store's queue. */
     private static final int MAX_RECORDED_TOGETHER = 64;
-
-    private static final String EXPIRED = "no report came in time";
 
     private static final Logger log = LoggerFactory.getLogger(CheckKeeper.class);
 
@@ -130,6 +129,11 @@ public final class CheckKeeper implements AutoCloseable {
         leave();
     }
 
+    /** Counts a report whose end this member has recorded without judging its instance. */
+    public void countExpired() {
+        expired.increment();
+    }
+
     /** Says that this member judges no longer, until the next look. */
     public void leave() {
         try {
@@ -180,8 +184,7 @@ public final class CheckKeeper implements AutoCloseable {
     }
 
     private void expire(InstanceKey instance, Check check) {
-        if (!health.isReported(instance, check.id())
-                && health.record(instance, check, CheckStatus.CRITICAL, EXPIRED)) {
+        if (Outcome.await(health.expire(instance, check))) {
             expired.increment();
         }
     }
