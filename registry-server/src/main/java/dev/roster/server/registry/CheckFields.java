@@ -2,6 +2,9 @@ package dev.roster.server.registry;
 
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A check within the record of its instance: id, method, initial status, deregisterAfter, status, output, since. */
@@ -11,6 +14,7 @@ final class CheckFields {
     private static final int HTTP = 2;
     private static final int HTTPS = 3;
     private static final int GRPC = 4;
+    private static final int HTTP_REQUEST = 5;
 
     private static final int NO_TLS = 0;
     private static final int SYSTEM = 1;
@@ -28,12 +32,21 @@ final class CheckFields {
         };
     }
 
+    /** Tells whether a check has a method or headers of its own, which came with version 4. */
+    static boolean hasRequest(CheckMethod method) {
+        return method instanceof CheckMethod.Http http && !http.request().equals(CheckRequest.PLAIN);
+    }
+
     static void write(ValueWriter writer, CheckState state) {
         Check check = state.check();
         writer.text(check.id().value());
         switch (check.method()) {
             case CheckMethod.Report report -> writer.octet(REPORT).duration(report.ttl());
             case CheckMethod.Tcp tcp -> write(port(writer.octet(TCP), tcp.port()), tcp.schedule());
+            case CheckMethod.Http http when hasRequest(http) -> {
+                tls(port(writer.octet(HTTP_REQUEST).text(http.path()), http.port()), http.tls());
+                request(write(writer, http.schedule()), http.request());
+            }
             case CheckMethod.Http http -> {
                 ValueWriter start = http.tls() == null ? writer.octet(HTTP) : tls(writer.octet(HTTPS), http.tls());
                 write(port(start.text(http.path()), http.port()), http.schedule());
@@ -57,6 +70,8 @@ final class CheckFields {
             case TCP -> new CheckMethod.Tcp(port(reader), schedule(reader));
             case HTTP -> new CheckMethod.Http(reader.text("path"), port(reader), null, schedule(reader));
             case HTTPS -> https(tls(reader), reader);
+            case HTTP_REQUEST ->
+                new CheckMethod.Http(reader.text("path"), port(reader), tls(reader), schedule(reader), request(reader));
             case GRPC -> grpc(tls(reader), reader);
             default -> throw reader.damaged("method", start, "is " + kind + ", which is no method of a check");
         };
@@ -72,6 +87,20 @@ final class CheckFields {
 
     private static CheckMethod grpc(@Nullable CheckTls tls, ValueReader reader) {
         return new CheckMethod.Grpc(reader.text("service"), port(reader), tls, schedule(reader));
+    }
+
+    private static void request(ValueWriter writer, CheckRequest request) {
+        writer.text(request.method()).count(request.headers().size());
+        request.headers().forEach((name, values) -> writer.text(name).texts(values));
+    }
+
+    private static CheckRequest request(ValueReader reader) {
+        String method = reader.text("method");
+        Map<String, List<String>> headers = new TreeMap<>();
+        for (int left = reader.count("headers"); left > 0; left--) {
+            headers.put(reader.text("headers"), reader.texts("headers"));
+        }
+        return new CheckRequest(method, headers);
     }
 
     private static ValueWriter tls(ValueWriter writer, @Nullable CheckTls tls) {

@@ -70,8 +70,10 @@ public sealed interface CheckMethod {
      * @param port which port, 1 to 65535; null for the main one
      * @param tls how it makes sure whom it speaks to, null without TLS
      * @param schedule when, and what to make of the results
+     * @param request method and headers
      */
-    record Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) implements Call {
+    record Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule,
+            CheckRequest request) implements Call {
 
         /** Longest path. */
         public static final int MAX_PATH_CHARACTERS = 512;
@@ -84,6 +86,11 @@ public sealed interface CheckMethod {
                         + MAX_PATH_CHARACTERS + " visible ASCII characters, without #");
             }
             checkPort("checks.http.port", port);
+        }
+
+        /** Makes a check by a plain GET. */
+        public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) {
+            this(path, port, tls, schedule, CheckRequest.PLAIN);
         }
     }
 

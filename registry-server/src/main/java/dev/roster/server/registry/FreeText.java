@@ -51,13 +51,18 @@ final class FreeText {
         });
     }
 
-    private static boolean isName(String text) {
+    static boolean isName(String text) {
         return !text.isBlank() && text.length() <= MAX_NAME_CHARACTERS
                 && text.chars().noneMatch(Character::isISOControl) && isUnicode(text);
     }
 
     /** Half of a surrogate pair cannot be stored. */
     private static boolean isUnicode(String text) {
-        return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+            }
+        }
+        return true;
     }
 }

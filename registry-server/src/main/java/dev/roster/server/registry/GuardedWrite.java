@@ -68,8 +68,8 @@ final class GuardedWrite {
 
     /** Does something to a key if it and another are as they were seen, and otherwise reads both. */
     static Txn ifUnchanged(Key key, @Nullable KeyValue seen, Key other, @Nullable KeyValue otherSeen,
-            Operation change) {
-        return new Txn(List.of(unchanged(key, seen), unchanged(other, otherSeen)), List.of(change),
+            Operation... changes) {
+        return new Txn(List.of(unchanged(key, seen), unchanged(other, otherSeen)), List.of(changes),
                 List.of(read(key), read(other)));
     }
 

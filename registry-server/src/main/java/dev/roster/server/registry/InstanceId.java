@@ -10,7 +10,7 @@ import dev.roster.server.argument.NameForm;
  *     digit, so that {@code host:port} will do
  */
 public record InstanceId(String value) implements Comparable<InstanceId> {
-    private static final NameForm FORM = NameForm.of(".:_-", 128);
+    static final NameForm FORM = NameForm.of(".:_-", 128);
 
     /** Refuses any other form with {@link InvalidArgumentException}, field {@code id}. */
     public InstanceId {

@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.Interventions.HostMaintenance;
 import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -12,7 +13,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,22 +24,28 @@ import org.jspecify.annotations.Nullable;
  * <li>host, port, secure, ttl, zone, metadata, registeredAt;
  * <li>everything that there is but healthySince, which is statusSince, how steady it is, and checks by TLS or gRPC; the time
  * to live is absent of a persistent instance;
- * <li>everything: behind the same healthySince, whether it is damped, and when it changed.
+ * <li>behind the same: healthySince, whether it is damped, and when it changed;
+ * <li>as 3, with the origin behind the checks, which may have a method and headers. Needs {@link DataVersion#ORIGINS}.
  * </ol>
  * The oldest version that can say it is written, so that members may be upgraded one by one.
  */
 final class InstanceRecord {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private InstanceRecord() {}
+
+    /** Returns what the members must have agreed on before a registration is written. */
+    static DataVersion dataVersion(Registration registration) {
+        return needsVersion4(registration) ? DataVersion.ORIGINS : DataVersion.FIRST;
+    }
 
     /** Writes all but the key and the revision, which the store knows. */
     static Value write(RegisteredInstance instance) {
         Registration registration = instance.registration();
         Endpoint endpoint = registration.endpoint();
         Traits traits = registration.traits();
-        boolean asVersion2 = isSaidByVersion2(instance);
-        ValueWriter writer = new ValueWriter(asVersion2 ? 2 : VERSION)
+        int version = version(instance);
+        ValueWriter writer = new ValueWriter(version)
                 .text(endpoint.host())
                 .number(endpoint.port())
                 .flag(endpoint.secure())
@@ -52,14 +61,29 @@ final class InstanceRecord {
                 .textMap(traits.metadata())
                 .count(instance.checks().size());
         instance.checks().forEach(state -> CheckFields.write(writer, state));
+        if (version >= 4) {
+            writeOrigin(writer, registration.origin());
+        }
         write(writer, instance.interventions());
         writer.instant(instance.registeredAt()).instant(instance.statusSince());
-        if (!asVersion2) {
+        if (version >= 3) {
             Stability stability = instance.stability();
             writer.instant(instance.healthySince()).flag(stability.damped()).count(stability.changes().size());
             stability.changes().forEach(writer::instant);
         }
         return writer.toValue();
+    }
+
+    private static int version(RegisteredInstance instance) {
+        if (needsVersion4(instance.registration())) {
+            return 4;
+        }
+        return isSaidByVersion2(instance) ? 2 : 3;
+    }
+
+    private static boolean needsVersion4(Registration registration) {
+        return registration.origin() != null
+                || registration.checks().stream().map(Check::method).anyMatch(CheckFields::hasRequest);
     }
 
     private static boolean isSaidByVersion2(RegisteredInstance instance) {
@@ -98,7 +122,8 @@ final class InstanceRecord {
             checks.add(CheckFields.read(reader));
         }
         Registration registration = new Registration(endpoint, ttl, status, traits,
-                checks.stream().map(CheckState::check).toList());
+                checks.stream().map(CheckState::check).toList(),
+                reader.version() >= 4 && reader.flag("origin") ? origin(reader) : null);
         Interventions interventions = interventions(reader);
         Instant registeredAt = reader.instant("registeredAt");
         Instant statusSince = reader.instant("statusSince");
@@ -108,6 +133,24 @@ final class InstanceRecord {
                 isVersion2 ? Stability.STEADY : stability(reader), stored.modified().value());
         reader.end();
         return instance;
+    }
+
+    private static void writeOrigin(ValueWriter writer, @Nullable Origin origin) {
+        writer.flag(origin != null);
+        if (origin != null) {
+            Declared declared = origin.declared();
+            writer.text(origin.protocol())
+                    .text(declared.service()).text(declared.id()).text(declared.host()).number(declared.port())
+                    .texts(declared.tags()).textMap(declared.metadata())
+                    .textMap(origin.details()).texts(new TreeSet<>(origin.aliases()));
+        }
+    }
+
+    private static Origin origin(ValueReader reader) {
+        String protocol = reader.text("protocol");
+        Declared declared = new Declared(reader.text("service"), reader.text("id"), reader.text("host"), port(reader),
+                reader.texts("tags"), reader.textMap("metadata"));
+        return new Origin(protocol, declared, reader.textMap("details"), Set.copyOf(reader.texts("aliases")));
     }
 
     private static Stability stability(ValueReader reader) {

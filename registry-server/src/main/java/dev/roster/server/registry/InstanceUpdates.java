@@ -5,6 +5,8 @@ import dev.roster.server.registry.RegistryException.RegistrationContendedExcepti
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Changes what is known of instances that are registered; how long they live stays as it is. */
@@ -31,15 +33,17 @@ final class InstanceUpdates {
      * @throws RegistrationContendedException if it was changed by others on every attempt
      */
     Update update(InstanceKey instance, UnaryOperator<RegisteredInstance> change) {
+        List<Update> attempts = new ArrayList<>();
         GuardedWrite.Changed changed = GuardedWrite.change(store, instance, seen -> {
             RegisteredInstance before = InstanceRecord.read(seen);
             RegisteredInstance after = change.apply(before);
+            attempts.add(new Update(before, after));
             return after.equals(before)
                     ? null
                     : UpdateKey.keepingLease(RegistryKeys.of(instance), InstanceRecord.write(after));
         });
-        RegisteredInstance before = InstanceRecord.read(changed.before());
+        Update last = attempts.getLast();
         Revision revision = changed.revision();
-        return new Update(before, revision == null ? before : change.apply(before).at(revision.value()));
+        return revision == null ? last : new Update(last.before, last.after.at(revision.value()));
     }
 }

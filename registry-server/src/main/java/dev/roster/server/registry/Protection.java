@@ -13,7 +13,8 @@ import java.util.Collection;
  */
 public record Protection(double threshold, int healthy, int serving) {
 
-    static Protection of(ServiceDefinition definition, Collection<RegisteredInstance> instances) {
+    /** Counts the instances of a service. */
+    public static Protection of(ServiceDefinition definition, Collection<RegisteredInstance> instances) {
         int healthy = 0;
         int serving = 0;
         for (RegisteredInstance instance : instances) {
@@ -25,7 +26,7 @@ public record Protection(double threshold, int healthy, int serving) {
     }
 
     /** Tells whether callers may be sent to an instance of this status. */
-    boolean lets(InstanceStatus status) {
+    public boolean lets(InstanceStatus status) {
         return isActive() ? status.isMeantToServe() : status.isHealthy();
     }
 

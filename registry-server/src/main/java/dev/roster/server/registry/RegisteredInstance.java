@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance as the registry holds it.
@@ -55,6 +56,12 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         return stability.changes().size();
     }
 
+    /** Returns its origin if it was registered by this protocol, otherwise null. */
+    public @Nullable Origin origin(String protocol) {
+        Origin origin = registration.origin();
+        return origin != null && origin.protocol().equals(protocol) ? origin : null;
+    }
+
     /** Returns the weight that counts. */
     public double weight() {
         OperatorOverride override = interventions.override();
@@ -78,12 +85,21 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
      * makes nobody flap.
      */
     RegisteredInstance registeredAgain(Registration again, Instant now, FlapRules rules) {
+        return registered(again, now, now, rules);
+    }
+
+    /** Returns the same after a part of its registration was changed. */
+    RegisteredInstance amended(Registration other, Instant now, FlapRules rules) {
+        return registered(other, registeredAt, now, rules);
+    }
+
+    private RegisteredInstance registered(Registration again, Instant since, Instant now, FlapRules rules) {
         List<CheckState> kept = again.checks().stream()
                 .map(check -> checks.stream().filter(state -> state.check().equals(check)).findFirst()
                         .orElseGet(() -> CheckState.initial(check, now)))
                 .toList();
         return counted(
-                new RegisteredInstance(key, again, kept, interventions, now, now, now, stability, revision), now,
+                new RegisteredInstance(key, again, kept, interventions, since, now, now, stability, revision), now,
                 rules);
     }
 

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param status how it says it is
  * @param traits what tells it from others
  * @param checks how it is watched, to {@value #MAX_CHECKS}, each id once
+ * @param origin what the client of another registry said besides; null if it was registered by the API
  */
 public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceStatus status, Traits traits,
-        List<Check> checks) {
+        List<Check> checks, @Nullable Origin origin) {
 
     /** Time to live of an instance that does not say: three heartbeats of the usual 10 s. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
@@ -47,6 +48,12 @@ public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceSt
         checks = List.copyOf(checks);
     }
 
+    /** Makes a registration without an origin. */
+    public Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceStatus status, Traits traits,
+            List<Check> checks) {
+        this(endpoint, ttl, status, traits, checks, null);
+    }
+
     /** Makes a registration of an instance that is up and says little of itself. */
     public Registration(String host, int port, boolean secure, Duration ttl, @Nullable String zone,
             Map<String, String> metadata) {
@@ -55,8 +62,23 @@ public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceSt
     }
 
     /** Returns the same with another status. */
-    Registration withStatus(InstanceStatus other) {
-        return new Registration(endpoint, ttl, other, traits, checks);
+    public Registration withStatus(InstanceStatus other) {
+        return new Registration(endpoint, ttl, other, traits, checks, origin);
+    }
+
+    /** Returns the same with other traits. */
+    public Registration withTraits(Traits other) {
+        return new Registration(endpoint, ttl, status, other, checks, origin);
+    }
+
+    /** Returns the same with other checks. */
+    public Registration withChecks(List<Check> other) {
+        return new Registration(endpoint, ttl, status, traits, other, origin);
+    }
+
+    /** Returns the same with another origin. */
+    public Registration withOrigin(@Nullable Origin other) {
+        return new Registration(endpoint, ttl, status, traits, checks, other);
     }
 
     /** Tells whether the instance lives until it is removed. */

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
@@ -14,6 +15,11 @@ public final class RegistryChanges {
     /** Returns what to follow to learn all changes of a service: of its definition and its instances. */
     public static KeyRange range(ServiceKey service) {
         return RegistryKeys.all(service);
+    }
+
+    /** Returns what to follow to learn all changes of the services of a namespace. */
+    public static KeyRange range(NamespaceName namespace) {
+        return RegistryKeys.all(namespace);
     }
 
     /** Returns what to follow to learn all changes of all services. */

@@ -17,8 +17,10 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +82,7 @@ public final class ServiceCatalog {
     private final RegistryRules rules;
     private final InstanceCount instanceCount;
     private final Heartbeats heartbeats;
+    private final InstanceUpdates updates;
 
     /** Makes a catalog with {@link RegistryRules#DEFAULT}. */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random) {
@@ -99,6 +103,7 @@ public final class ServiceCatalog {
         this.clock = clock;
         this.random = random;
         this.heartbeats = new Heartbeats(store);
+        this.updates = new InstanceUpdates(store);
     }
 
     /**
@@ -111,22 +116,92 @@ public final class ServiceCatalog {
      */
     public Registered register(Caller caller, InstanceKey instance, Registration registration) {
         caller.require(Role.APPLICATION, instance.service().place());
-        rules.check(registration);
-        Key key = RegistryKeys.of(instance);
-        Key host = RegistryKeys.ofHost(instance.service().namespace(), registration.endpoint().host());
-        ReadView view = store.view();
-        Seen seen = new Seen(view.find(key).orElse(null), view.find(host).orElse(null));
-        if (seen.instance() == null) {
-            checkRoom(instance.service(), view);
-        }
+        admit(registration);
+        Seen seen = look(store.view(), instance, registration);
         for (int attempt = 0; attempt < GuardedWrite.MAX_ATTEMPTS; attempt++) {
-            Attempt result = tryToRegister(key, host, seen, registration);
+            Attempt result = tryToRegister(instance, seen, registration, null);
             if (result.registered() != null) {
                 return result.registered();
             }
             seen = result.present();
         }
         throw new RegistrationContendedException(instance);
+    }
+
+    /** Merges a registration, and removes no other instance. */
+    public Registered merge(Caller caller, InstanceKey instance,
+            Function<@Nullable RegisteredInstance, Registration> merge) {
+        return merge(caller, instance, null, merge);
+    }
+
+    /**
+     * Registers an instance as {@link #register} does, with a registration that depends on the one in force. A persistent one that is
+     * as before is not written again.
+     *
+     * @param displaced an instance to remove in the same transaction, null for none
+     * @param merge given the instance, null if there is none. It is asked again if that has changed meanwhile, or this replica was behind
+     */
+    public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
+            Function<@Nullable RegisteredInstance, Registration> merge) {
+        caller.require(Role.APPLICATION, instance.service().place());
+        if (displaced != null) {
+            caller.require(Role.APPLICATION, displaced.service().place());
+        }
+        Key removed = displaced == null || displaced.equals(instance) ? null : RegistryKeys.of(displaced);
+        return OptimisticChange.byTheReplica(store, (view, isPresent) -> {
+            RegisteredInstance present = new RegistryView(view).findInstance(instance).orElse(null);
+            Registration registration = admit(merge.apply(present));
+            if (present != null && removed == null && registration.isPersistent()
+                    && registration.equals(present.registration())) {
+                return isPresent ? Optional.of(new Registered(present, true)) : Optional.empty();
+            }
+            Seen seen = look(view, instance, registration);
+            return Optional.ofNullable(tryToRegister(instance, seen, registration, removed).registered());
+        }).orElseThrow(() -> new RegistrationContendedException(instance));
+    }
+
+    /**
+     * Changes the registration in force. The instance keeps its lease, and unchanged checks keep their results.
+     *
+     * @param change asked again if the instance has changed meanwhile; must leave host and time to live as they are
+     * @return the instance since then; nothing is written if it is as before
+     * @throws InstanceNotFoundException if it is not registered (any more)
+     */
+    public RegisteredInstance amend(Caller caller, InstanceKey instance,
+            Function<RegisteredInstance, Registration> change) {
+        caller.require(Role.APPLICATION, instance.service().place());
+        // A replica that is behind could take a change for none, and acknowledge it without writing.
+        FlapRules flapping = new RegistryView(Outcome.await(store.linearizableView())).flapRules(instance.service());
+        return updates.update(instance, present -> {
+            Registration before = present.registration();
+            Registration after = admit(change.apply(present));
+            if (!Objects.equals(before.ttl(), after.ttl())
+                    || !before.endpoint().host().equals(after.endpoint().host())) {
+                throw new IllegalStateException("another host or time to live needs a new registration");
+            }
+            return present.amended(after, clock.instant(), flapping);
+        }).after();
+    }
+
+    /** Refuses a registration unless the rules allow it and all members can read it. */
+    private Registration admit(Registration registration) {
+        rules.check(registration);
+        Outcome.await(store.agreeOn(InstanceRecord.dataVersion(registration)));
+        return registration;
+    }
+
+    /** Returns what is there, and refuses a new instance for which there is no room. */
+    private Seen look(ReadView view, InstanceKey instance, Registration registration) {
+        Seen seen = new Seen(view.find(RegistryKeys.of(instance)).orElse(null),
+                view.find(hostOf(instance, registration)).orElse(null));
+        if (seen.instance() == null) {
+            checkRoom(instance.service(), view);
+        }
+        return seen;
+    }
+
+    private static Key hostOf(InstanceKey instance, Registration registration) {
+        return RegistryKeys.ofHost(instance.service().namespace(), registration.endpoint().host());
     }
 
     private void checkRoom(ServiceKey service, ReadView view) {
@@ -239,16 +314,22 @@ public final class ServiceCatalog {
     /** What came of one attempt: the registration, or what is there in place of what was expected. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
 
-    private Attempt tryToRegister(Key key, Key host, Seen seen, Registration registration) {
-        RegisteredInstance instance = registered(RegistryKeys.read(key), seen, registration);
+    private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed) {
+        Key key = RegistryKeys.of(which);
+        RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
         Duration ttl = registration.ttl();
         LeaseId lease = ttl == null ? LeaseId.NONE : drawLease();
         CompletableFuture<?> granted = ttl == null
                 ? CompletableFuture.completedFuture(lease)
                 : store.grant(new GrantLease(lease, ttl));
-        CompletableFuture<TxnResult> put = store.commit(GuardedWrite.ifUnchanged(key, seen.instance(), host,
-                seen.host(), new PutKey(key, value, lease)));
+        Operation write = new PutKey(key, value, lease);
+        Operation[] changes = removed == null
+                ? new Operation[]{write}
+                : new Operation[]{write, new DeleteKeys(removed)};
+        CompletableFuture<TxnResult> put = store
+                .commit(GuardedWrite.ifUnchanged(key, seen.instance(), hostOf(which, registration),
+                        seen.host(), changes));
         TxnResult result;
         try {
             result = Outcome.await(put);

@@ -10,7 +10,7 @@ import dev.roster.server.argument.NameForm;
  * @param value 1 to 128 letters, digits, dots, hyphens and underscores, beginning and ending with a letter or a digit
  */
 public record ServiceName(String value) implements Comparable<ServiceName> {
-    private static final NameForm FORM = NameForm.of("._-", 128);
+    static final NameForm FORM = NameForm.of("._-", 128);
 
     /** Refuses any other form with {@link InvalidArgumentException}, field {@code service}. */
     public ServiceName {

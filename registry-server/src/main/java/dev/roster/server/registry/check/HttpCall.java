@@ -1,6 +1,7 @@
 package dev.roster.server.registry.check;
 
 import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckRequest;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
 import dev.roster.server.registry.check.Prober.Result;
@@ -9,6 +10,9 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,14 +51,30 @@ final class HttpCall {
     }
 
     private static Result ask(Socket socket, Target target, CheckMethod.Http check) throws IOException {
+        String asked = check.request().method() + " " + check.path();
+        StringBuilder request = new StringBuilder(asked).append(" HTTP/1.1\r\n");
+        headers(target, check)
+                .forEach((name, values) -> values.forEach(value -> request.append(name + ": " + value + "\r\n")));
+        socket.getOutputStream().write(request.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII));
+        return answer(asked, socket.getInputStream());
+    }
+
+    private static Map<String, List<String>> headers(Target target, CheckMethod.Http check) {
         CheckTls tls = check.tls();
         String name = tls == null ? null : tls.serverName();
+        CheckRequest request = check.request();
+        Map<String, List<String>> headers = new LinkedHashMap<>();
         // Servers refuse a host that is not the one they were asked for by TLS (421 Misdirected Request, or 400 by Jetty).
-        String request = "GET " + check.path() + " HTTP/1.1\r\nHost: "
-                + (name == null ? target.authority() : target.authority(name))
-                + "\r\nUser-Agent: Roster-Check\r\nAccept: */*\r\nConnection: close\r\n\r\n";
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        return answer("GET " + check.path(), socket.getInputStream());
+        headers.put("Host", List.of(name == null ? target.authority() : target.authority(name)));
+        headers.put("User-Agent", List.of("Roster-Check"));
+        headers.put("Accept", List.of("*/*"));
+        headers.put("Connection", List.of("close"));
+        if (request.method().equals("POST")) {
+            headers.put("Content-Length", List.of("0"));
+        }
+        request.headers().keySet().forEach(given -> headers.keySet().removeIf(given::equalsIgnoreCase));
+        headers.putAll(request.headers());
+        return headers;
     }
 
     private static Result answer(String request, InputStream input) throws IOException {

@@ -1,0 +1,82 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the client of another registry said of an instance and Roster has no word for. Made by {@link Declared#origin}. Whoever may read
+ * the instance sees it.
+ *
+ * @param protocol label of the protocol by which it was registered
+ * @param declared the client's spelling, with only that metadata which the traits cannot hold
+ * @param details whatever else the protocol needs for its answers
+ * @param aliases texts by which the protocol finds the instance, to {@value #MAX_ALIASES}; instances may share them
+ */
+public record Origin(String protocol, Declared declared, Map<String, String> details, Set<String> aliases) {
+
+    /** Most bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
+    public static final int MAX_BYTES = 65_536;
+
+    /** Most tags, most entries of metadata, and most details. */
+    public static final int MAX_ENTRIES = 256;
+
+    /** Most aliases: each is an entry in the index of every member. */
+    public static final int MAX_ALIASES = 32;
+
+    /** Refuses what is out of bounds with {@link InvalidArgumentException}. */
+    public Origin {
+        FreeText.checkName("protocol", protocol);
+        long bytes = measure("service", declared.service()) + measure("id", declared.id())
+                + measure("host", declared.host())
+                + measure("tags", declared.tags(), MAX_ENTRIES) + measure("metadata", declared.metadata())
+                + measure("details", details) + measure("aliases", aliases, MAX_ALIASES);
+        if (bytes > MAX_BYTES) {
+            throw new InvalidArgumentException("registration", bytes + " bytes",
+                    "at most " + MAX_BYTES + " bytes of names, tags, long metadata and other texts");
+        }
+        details = Map.copyOf(details);
+        aliases = Set.copyOf(aliases);
+    }
+
+    /** Returns a detail, null if there is none of this name. */
+    public @Nullable String detail(String name) {
+        return details.get(name);
+    }
+
+    /** Returns the same with another value of a detail; null removes it. */
+    public Origin withDetail(String name, @Nullable String value) {
+        Map<String, String> changed = new HashMap<>(details);
+        changed.compute(name, (_, _) -> value);
+        return new Origin(protocol, declared, changed, aliases);
+    }
+
+    /** Returns the same with other aliases. */
+    public Origin withAliases(Set<String> other) {
+        return new Origin(protocol, declared, details, other);
+    }
+
+    private static long measure(String field, Map<String, String> entries) {
+        return measure(field, entries.keySet(), MAX_ENTRIES) + measure(field, entries.values(), MAX_ENTRIES);
+    }
+
+    private static long measure(String field, Collection<String> texts, int most) {
+        if (texts.size() > most) {
+            throw new InvalidArgumentException(field, texts.size() + " entries", "at most " + most + " entries");
+        }
+        long bytes = 0;
+        for (String text : texts) {
+            bytes += measure(field, text);
+        }
+        return bytes;
+    }
+
+    private static long measure(String field, String text) {
+        FreeText.checkText(field, text, MAX_BYTES);
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}
