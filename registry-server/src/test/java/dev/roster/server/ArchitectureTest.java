@@ -121,7 +121,7 @@ class ArchitectureTest {
     void featuresKnowTheStoreAndSecurityButNotOneAnother(String part) {
         check(classes().that().resideInAPackage(in(part + "..")).and()
                 .resideOutsideOfPackages(in("config.format"), in("config.check"), in("config.spring"),
-                        in("registry.check"))
+                        in("registry.check"), in("registry.index"))
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("argument"), in("security"),
@@ -168,6 +168,15 @@ class ArchitectureTest {
                                 "io.micrometer.core..", "javax.net.ssl..", "io.grpc..", "io.netty.channel..",
                                 "io.netty.handler.ssl.."))
                 .because("a check speaks the protocol of the instance, which is no business of the registry"));
+    }
+
+    @Test
+    void theIndexKnowsTheRegistryAndNoProtocol() {
+        check(classes().that().resideInAPackage(in("registry.index")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        platformAnd(in("registry"), in("registry.index"), in("store"), in("argument"), in("security"),
+                                "io.micrometer.core..", "org.pcollections.."))
+                .because("all protocols of a member share one decoded copy of the registry"));
     }
 
     @Test

@@ -1,0 +1,41 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.RestoreSeed;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.registry.index.RegistryIndexes;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** What the protocols share that serve the registry. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.DNS})
+class ForeignRegistryConfiguration {
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    @Bean
+    RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed,
+            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
+        BooleanSupplier caughtUp = () -> seed.isSettled() && cluster.state().caughtUp();
+        return new RegistryIndexes(
+                namespace -> new RegistryIndex(store, namespace, caughtUp, executor, System::nanoTime), meters);
+    }
+
+    @Bean
+    Ticker registryIndexTicker(RegistryIndexes indexes) {
+        return new Ticker("registry-index-ticker", indexes::refresh, PAUSE);
+    }
+
+    @Bean
+    @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL})
+    Ticker earlyAgreementTicker(Store store, ClusterView cluster) {
+        return new Ticker("early-agreement-ticker", new EarlyAgreement(store, () -> cluster.state().isReady()), PAUSE);
+    }
+}

@@ -1,0 +1,191 @@
+package dev.roster.server.registry.index;
+
+import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the index up with this member's replica. It works in rounds, one at a time: a round reads the history up to the present,
+ * publishes the state, and wakes who waits for it. All who ask during a round share the next one. If the history is gone, as after a
+ * restore, the index is built anew. Thread-safe.
+ */
+final class IndexFollower {
+
+    /** A history so short is read from its beginning, which gives a new cluster a whole window of changes at once. */
+    private static final long MAX_REPLAYED_REVISIONS = 1024;
+
+    private static final Logger log = LoggerFactory.getLogger(IndexFollower.class);
+
+    private final Store store;
+    private final KeyRange range;
+    private final BooleanSupplier caughtUp;
+    private final Executor executor;
+    private final LongSupplier nanoTime;
+    private final Waiters waiters;
+    private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicLong builds = new AtomicLong();
+    private final AtomicReference<CompletableFuture<IndexState>> nextRound = new AtomicReference<>(
+            new CompletableFuture<>());
+    private volatile @Nullable IndexState published;
+
+    /** For the running round alone. */
+    private @Nullable Reading reading;
+
+    private record Reading(IndexWriter writer, ChangeCursor cursor) {}
+
+    IndexFollower(Store store, KeyRange range, BooleanSupplier caughtUp, Executor executor, LongSupplier nanoTime,
+            Waiters waiters) {
+        this.store = store;
+        this.range = range;
+        this.caughtUp = caughtUp;
+        this.executor = executor;
+        this.nanoTime = nanoTime;
+        this.waiters = waiters;
+    }
+
+    static StoreUnavailableException unavailable() {
+        return new StoreUnavailableException(Duration.ofSeconds(1));
+    }
+
+    /** Returns the latest state, null until there is one. */
+    @Nullable
+    IndexState published() {
+        return published;
+    }
+
+    long builds() {
+        return builds.get();
+    }
+
+    /** Returns the state of a round that begins after this call. The future is shared, and completed by the round's thread. */
+    CompletableFuture<IndexState> catchUp() {
+        CompletableFuture<IndexState> round = Objects.requireNonNull(nextRound.get());
+        wake();
+        return round;
+    }
+
+    /** Sees to it that another round begins. */
+    void wake() {
+        if (requests.getAndIncrement() == 0) {
+            submit();
+        }
+    }
+
+    private void submit() {
+        try {
+            executor.execute(this::run);
+        } catch (RejectedExecutionException e) {
+            // The member is stopping.
+            requests.set(0);
+            takeRound().completeExceptionally(unavailable());
+        }
+    }
+
+    private CompletableFuture<IndexState> takeRound() {
+        return nextRound.getAndSet(new CompletableFuture<>());
+    }
+
+    private void run() {
+        int served = requests.get();
+        CompletableFuture<IndexState> round = takeRound();
+        try {
+            round.complete(advance());
+        } catch (StoreUnavailableException | RevisionCompactedException | RejectedExecutionException e) {
+            round.completeExceptionally(unavailable());
+        } catch (RuntimeException e) {
+            // The edge of the thread: whatever it is, readers get an answer and the next round begins anew.
+            log.error("The index of the registry has failed and is built again", e);
+            forget();
+            round.completeExceptionally(e);
+        } finally {
+            if (requests.addAndGet(-served) > 0) {
+                submit();
+            }
+        }
+    }
+
+    private IndexState advance() {
+        if (published == null && !caughtUp.getAsBoolean()) {
+            throw unavailable();
+        }
+        try {
+            if (reading != null) {
+                return readOn(reading);
+            }
+            ReadView view = store.view();
+            return build(view.revision().value() <= MAX_REPLAYED_REVISIONS ? store.viewAt(Revision.ZERO) : view);
+        } catch (RevisionCompactedException e) {
+            return build(store.view());
+        }
+    }
+
+    private IndexState build(ReadView view) {
+        IndexWriter writer = new IndexWriter(view.revision().value(), view.read(range, Integer.MAX_VALUE).keys(),
+                nanoTime.getAsLong());
+        reading = new Reading(writer, store.cursor(List.of(range), view.revision(), this::wake));
+        builds.incrementAndGet();
+        IndexState state = readOn(reading);
+        waiters.wake(waiters.topics(), state);
+        return state;
+    }
+
+    private IndexState readOn(Reading from) {
+        Revision present = store.view().revision();
+        boolean more;
+        do {
+            more = readSome(from, present);
+        } while (present.isAfter(from.cursor.position()));
+        if (more) {
+            wake();
+        }
+        IndexState state = from.writer.state(from.cursor.position().value(), nanoTime.getAsLong());
+        IndexState before = published;
+        published = state;
+        waiters.wake(from.writer.takeChangedNames(), state);
+        if (before != null && state.changedAt() > before.changedAt()) {
+            waiters.wake(state.catalogChangedAt() > before.catalogChangedAt()
+                    ? List.of(Waiters.ANY, Waiters.CATALOG)
+                    : List.of(Waiters.ANY), state);
+        }
+        return state;
+    }
+
+    private boolean readSome(Reading from, Revision upTo) {
+        long now = nanoTime.getAsLong();
+        try {
+            return from.cursor.read(upTo.value(), (revision, events) -> {
+                events.forEach(event -> from.writer.apply(revision.value(), event, now));
+                return true;
+            });
+        } catch (RevisionCompactedException e) {
+            // A cursor says so once: read again, it would pass over the gap.
+            forget();
+            throw e;
+        }
+    }
+
+    private void forget() {
+        if (reading != null) {
+            reading.cursor.close();
+            reading = null;
+        }
+    }
+}

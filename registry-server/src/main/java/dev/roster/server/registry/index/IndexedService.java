@@ -1,0 +1,131 @@
+package dev.roster.server.registry.index;
+
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.Protection;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.ServiceDefinition;
+import dev.roster.server.registry.ServiceKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** A service with its instances. Immutable; snapshots share the same object until the service changes, and so it is with instances. */
+public final class IndexedService {
+    private final ServiceKey key;
+    private final long changedAt;
+    private final @Nullable ServiceDefinition definition;
+    private final TreePMap<InstanceId, RegisteredInstance> instances;
+    private final TreePMap<String, Integer> tagCounts;
+
+    /** Made for the first reader, so that a change costs no pass over all instances. Two readers at once make equal ones. */
+    private volatile @Nullable Listing listing;
+
+    private record Listing(List<RegisteredInstance> all, Protection protection, List<RegisteredInstance> callable) {}
+
+    private IndexedService(ServiceKey key, long changedAt, @Nullable ServiceDefinition definition,
+            TreePMap<InstanceId, RegisteredInstance> instances, TreePMap<String, Integer> tagCounts) {
+        this.key = key;
+        this.changedAt = changedAt;
+        this.definition = definition;
+        this.instances = instances;
+        this.tagCounts = tagCounts;
+    }
+
+    static IndexedService absent(ServiceKey key) {
+        return new IndexedService(key, 0, null, TreePMap.empty(), TreePMap.empty());
+    }
+
+    /** Returns which one it is. */
+    public ServiceKey key() {
+        return key;
+    }
+
+    /** Returns the revision of its last change, or that at which the index was built if that is later. */
+    public long changedAt() {
+        return changedAt;
+    }
+
+    /** Returns what holds for it as a whole. */
+    public ServiceDefinition definition() {
+        return definition == null ? ServiceDefinition.DEFAULT : definition;
+    }
+
+    /** Returns its instances, ordered by id; none if it is only defined. */
+    public List<RegisteredInstance> instances() {
+        return listing().all;
+    }
+
+    /** Returns the instances to send callers to: healthy or protected ones, and those of weight 0 only if there are no others. */
+    public List<RegisteredInstance> callable() {
+        return listing().callable;
+    }
+
+    /** Returns whether failures of its instances are taken for those of the checks. */
+    public Protection protection() {
+        return listing().protection;
+    }
+
+    /** Returns the tags of all its instances as they were declared, in alphabetical order. */
+    public Set<String> tags() {
+        return tagCounts.keySet();
+    }
+
+    /** Returns an instance, if it is registered. */
+    public Optional<RegisteredInstance> findInstance(InstanceId id) {
+        return Optional.ofNullable(instances.get(id));
+    }
+
+    /** Tells whether it is more than a definition. */
+    public boolean hasInstances() {
+        return !instances.isEmpty();
+    }
+
+    boolean exists() {
+        return definition != null || hasInstances();
+    }
+
+    boolean hasTag(String tag) {
+        return tagCounts.containsKey(tag);
+    }
+
+    IndexedService defined(@Nullable ServiceDefinition other, long revision) {
+        return new IndexedService(key, revision, other, instances, tagCounts);
+    }
+
+    /** Returns the same with another instance of an id; null removes it. */
+    IndexedService with(InstanceId id, @Nullable RegisteredInstance instance, long revision) {
+        return new IndexedService(key, revision, definition,
+                instance == null ? instances.minus(id) : instances.plus(id, instance),
+                counted(counted(tagCounts, instance, 1), instances.get(id), -1));
+    }
+
+    private static TreePMap<String, Integer> counted(TreePMap<String, Integer> before,
+            @Nullable RegisteredInstance instance, int step) {
+        if (instance == null) {
+            return before;
+        }
+        TreePMap<String, Integer> counts = before;
+        for (String tag : Declared.tagsOf(instance)) {
+            int count = counts.getOrDefault(tag, 0) + step;
+            counts = count == 0 ? counts.minus(tag) : counts.plus(tag, count);
+        }
+        return counts;
+    }
+
+    private Listing listing() {
+        Listing known = listing;
+        if (known == null) {
+            List<RegisteredInstance> all = List.copyOf(instances.values());
+            Protection protection = Protection.of(definition(), all);
+            List<RegisteredInstance> offered = all.stream().filter(instance -> protection.lets(instance.status()))
+                    .toList();
+            List<RegisteredInstance> weighted = offered.stream().filter(instance -> instance.weight() > 0).toList();
+            known = new Listing(all, protection, weighted.isEmpty() ? offered : weighted);
+            listing = known;
+        }
+        return known;
+    }
+}

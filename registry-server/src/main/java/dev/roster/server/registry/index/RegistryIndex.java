@@ -1,0 +1,130 @@
+package dev.roster.server.registry.index;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.index.Waiters.Waiter;
+import dev.roster.server.security.Caller;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Gives snapshots of the registry of a namespace, and tells of changes. Thread-safe; only {@link #await} blocks. Until the member has
+ * caught up, reads fail with {@link StoreUnavailableException}: clients would believe an empty registry.
+ */
+public final class RegistryIndex {
+
+    /** Most revisions that a reader looks through by itself, to find that none concerns the registry. */
+    private static final long MAX_REVISIONS_CHECKED = 64;
+
+    private final Store store;
+    private final NamespaceName namespace;
+    private final KeyRange range;
+    private final Executor executor;
+    private final LongSupplier nanoTime;
+    private final Waiters waiters;
+    private final IndexFollower follower;
+
+    /**
+     * Makes an index, which is built when it is first read. It ends with the store and the executor.
+     *
+     * @param caughtUp whether the replica has been complete once since the start
+     * @param executor follows the store, and completes each future that is not complete at once
+     */
+    public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
+            LongSupplier nanoTime) {
+        this.store = store;
+        this.namespace = namespace;
+        this.range = RegistryChanges.range(namespace);
+        this.executor = executor;
+        this.nanoTime = nanoTime;
+        this.waiters = new Waiters(executor);
+        this.follower = new IndexFollower(store, range, caughtUp, executor, nanoTime, waiters);
+    }
+
+    /** Waits for a snapshot, on a thread that may block. Throws the cause of a failure as it is. */
+    public static RegistrySnapshot await(CompletableFuture<RegistrySnapshot> snapshot) {
+        return Outcome.await(snapshot);
+    }
+
+    /** Returns what the index holds now, which may be a moment behind this member's replica. */
+    public RegistrySnapshot recent(Caller caller) {
+        if (follower.published() == null) {
+            follower.wake();
+        }
+        IndexState state = follower.published();
+        if (state == null) {
+            throw IndexFollower.unavailable();
+        }
+        return snapshot(state, caller);
+    }
+
+    /** Returns all that this member's replica has, and so every write that this member has acknowledged. */
+    public CompletableFuture<RegistrySnapshot> current(Caller caller) {
+        IndexState state = follower.published();
+        return state != null && isCurrent(state)
+                ? CompletableFuture.completedFuture(snapshot(state, caller))
+                : follower.catchUp().thenApplyAsync(later -> snapshot(later, caller), executor);
+    }
+
+    /** Returns every write that any member has acknowledged. It needs a leader. */
+    public CompletableFuture<RegistrySnapshot> linearizable(Caller caller) {
+        return store.linearizableView().thenComposeAsync(_ -> current(caller), executor);
+    }
+
+    /** Completes once a service of a name, in any case, may have changed after a snapshot. Cancel or complete it to stop waiting. */
+    public CompletableFuture<Void> changeOf(String service, RegistrySnapshot seen) {
+        return change(IndexState.folded(service), seen);
+    }
+
+    /** Waits as {@link #changeOf} does, for any service. */
+    public CompletableFuture<Void> anyChange(RegistrySnapshot seen) {
+        return change(Waiters.ANY, seen);
+    }
+
+    /** Waits as {@link #changeOf} does, for a later {@link RegistrySnapshot#catalogChangedAt}. */
+    public CompletableFuture<Void> catalogChange(RegistrySnapshot seen) {
+        return change(Waiters.CATALOG, seen);
+    }
+
+    void refresh() {
+        follower.wake();
+    }
+
+    void measure(MeterRegistry meters) {
+        Gauge.builder("roster.registry.index.waiters", waiters, Waiters::count).tag("namespace", namespace.value())
+                .description("Calls by foreign protocols that wait for a change of the registry").register(meters);
+        FunctionCounter.builder("roster.registry.index.builds", follower, IndexFollower::builds)
+                .tag("namespace", namespace.value())
+                .description("How often the index of the registry was built from the store").register(meters);
+    }
+
+    private boolean isCurrent(IndexState state) {
+        ReadView view = store.view();
+        long behind = view.revision().value() - state.revision();
+        return behind == 0
+                || (behind <= MAX_REVISIONS_CHECKED && view.isUnchanged(range, new Revision(state.revision())));
+    }
+
+    private RegistrySnapshot snapshot(IndexState state, Caller caller) {
+        return new RegistrySnapshot(state, namespace, caller, nanoTime.getAsLong());
+    }
+
+    private CompletableFuture<Void> change(String topic, RegistrySnapshot seen) {
+        // Added before the state is read: a round that publishes later finds the waiter.
+        Waiter waiter = waiters.add(topic, seen.revision());
+        waiters.wake(waiter, Objects.requireNonNull(follower.published()));
+        return waiter.woken();
+    }
+}
