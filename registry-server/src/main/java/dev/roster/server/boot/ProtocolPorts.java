@@ -60,7 +60,8 @@ final class ProtocolPorts implements SmartLifecycle {
             int port = port(protocol, listener.port(), properties.portOffset());
             URI url = listener.advertisedUrl();
             if (url == null) {
-                url = url(tls, Objects.requireNonNullElseGet(properties.advertisedHost(), () -> host(bound, cluster)),
+                url = url(scheme(protocol, tls),
+                        Objects.requireNonNullElseGet(properties.advertisedHost(), () -> host(bound, cluster)),
                         port);
             }
             addresses.put(protocol, new Ports.Address(new InetSocketAddress(bound, port), url));
@@ -96,9 +97,16 @@ final class ProtocolPorts implements SmartLifecycle {
         }
     }
 
-    private static URI url(boolean tls, String host, int port) {
+    private static String scheme(Protocol protocol, boolean tls) {
+        if (protocol == Protocol.DNS) {
+            return "dns";
+        }
+        return tls ? "https" : "http";
+    }
+
+    private static URI url(String scheme, String host, int port) {
         try {
-            URI url = new URI(tls ? "https" : "http", null, host, port, null, null, null);
+            URI url = new URI(scheme, null, host, port, null, null, null);
             if (url.getPort() != port) {
                 throw new URISyntaxException(host, "more than a host");
             }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -45,9 +46,9 @@ public final class Ports implements AutoCloseable {
     private final Connections connections;
     private final @Nullable Supplier<SSLEngine> tls;
     private final EventLoopGroup loops;
-    private final Map<Protocol, Listening> open = new ConcurrentHashMap<>();
+    private final Map<Protocol, Opened> open = new ConcurrentHashMap<>();
 
-    private record Listening(Server server, URI url) {}
+    private record Opened(Listening listening, URI url) {}
 
     /**
      * Where a protocol is served.
@@ -95,6 +96,16 @@ public final class Ports implements AutoCloseable {
      */
     public void open(Protocol protocol, Address address, List<Routes> all) throws IOException {
         List<Routes> routes = all.stream().filter(some -> some.protocol() == protocol).toList();
+        Optional<Frames> frames = routes.stream().map(Routes::frames).filter(Objects::nonNull).findFirst();
+        open.put(protocol, frames.isPresent() ? openForFrames(address, frames.get()) : openForCalls(address, routes));
+    }
+
+    private Opened openForFrames(Address address, Frames frames) throws IOException {
+        FramedPort port = new FramedPort(frames, connections, loops);
+        return new Opened(port, address.url(port.open(address.socket)));
+    }
+
+    private Opened openForCalls(Address address, List<Routes> routes) throws IOException {
         Negotiator negotiator = new Negotiator(connections, tls, Routes.handlerOf(routes), address);
         GrpcMemory memory = new GrpcMemory();
         Server server = NettyServerBuilder.forAddress(address.socket, negotiator.asCredentials())
@@ -113,24 +124,24 @@ public final class Ports implements AutoCloseable {
                 .maxConnectionIdle(MAX_IDLE.toSeconds(), TimeUnit.SECONDS)
                 .addStreamTracerFactory(memory).intercept(memory)
                 .addServices(routes.stream().flatMap(some -> some.grpc().stream()).toList()).build().start();
-        open.put(protocol, new Listening(server, address.url(server.getPort())));
+        return new Opened(new Listening.ForCalls(server), address.url(server.getPort()));
     }
 
     /** Returns where clients reach this member by a protocol, empty until it has listened. */
     public Optional<URI> url(Protocol protocol) {
-        return Optional.ofNullable(open.get(protocol)).map(Listening::url);
+        return Optional.ofNullable(open.get(protocol)).map(Opened::url);
     }
 
     /** Takes no new connections, and closes each of the others when what was begun on it is answered. */
     public void stop() {
-        open.values().forEach(port -> port.server.shutdown());
+        open.values().forEach(port -> port.listening.stop());
     }
 
     /** Waits for the connections of a {@link #stop} to end, and cuts those that take longer. */
     public void awaitStop(Duration patience) throws InterruptedException {
         var cutting = loops.schedule(connections::cutAll, patience.toMillis(), TimeUnit.MILLISECONDS);
-        for (Listening port : open.values()) {
-            port.server.awaitTermination(patience.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
+        for (Opened port : open.values()) {
+            port.listening.awaitStop(patience.plusSeconds(1));
         }
         cutting.cancel(false);
     }

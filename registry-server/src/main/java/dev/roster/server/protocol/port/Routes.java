@@ -6,18 +6,31 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that the port of a protocol serves. A protocol may have several.
  *
  * @param grpc services; {@link Connection#of} tells the peer of a call
  * @param http handlers, each for a path such as {@code /v2/keys} and all below it; the longest path wins
+ * @param frames what the port serves in place of gRPC and HTTP, else null
  */
-public record Routes(Protocol protocol, List<ServerServiceDefinition> grpc, Map<String, HttpHandler> http) {
+public record Routes(Protocol protocol, List<ServerServiceDefinition> grpc, Map<String, HttpHandler> http,
+        @Nullable Frames frames) {
 
     public Routes {
         grpc = List.copyOf(grpc);
         http = Map.copyOf(http);
+    }
+
+    /** Makes routes of gRPC and HTTP. */
+    public Routes(Protocol protocol, List<ServerServiceDefinition> grpc, Map<String, HttpHandler> http) {
+        this(protocol, grpc, http, null);
+    }
+
+    /** Makes the only routes of a protocol that has messages of its own. */
+    public Routes(Protocol protocol, Frames frames) {
+        this(protocol, List.of(), Map.of(), frames);
     }
 
     /** Returns one handler for the paths of all. */

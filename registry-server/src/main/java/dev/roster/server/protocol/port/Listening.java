@@ -1,0 +1,29 @@
+package dev.roster.server.protocol.port;
+
+import io.grpc.Server;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** A port that has been opened. Thread-safe. */
+interface Listening {
+
+    /** Takes no new connections, and closes each of the others when what was begun on it is answered. */
+    void stop();
+
+    /** Waits until a stop has ended all connections and freed the port, or the time is over. */
+    void awaitStop(Duration patience) throws InterruptedException;
+
+    /** A port of gRPC and HTTP. */
+    record ForCalls(Server server) implements Listening {
+
+        @Override
+        public void stop() {
+            server.shutdown();
+        }
+
+        @Override
+        public void awaitStop(Duration patience) throws InterruptedException {
+            server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+}
