@@ -1,0 +1,47 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.eureka.Eureka;
+import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.index.RegistryIndexes;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Eureka's REST API. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.EUREKA)
+class EurekaConfiguration {
+
+    /** Reads that wait in one lane. Most of them wait for the same answer. */
+    private static final int MAX_WAITING_READS = 4096;
+
+    private static final int IDLE_SECONDS = 60;
+
+    @Bean
+    Routes eurekaRoutes(Gates gates, ServiceCatalog catalog, RegistryIndexes indexes, ClusterView cluster,
+            InstantSource clock,
+            MeterRegistry meters) {
+        Gate gate = gates.of(Protocol.EUREKA);
+        Eureka eureka = new Eureka(gate, catalog, indexes.of(gate.namespace()), cluster,
+                new Eureka.Lanes(lane("eureka-full-fetches"), lane("eureka-reads")), clock, meters);
+        return new Routes(Protocol.EUREKA, List.of(), Map.of("/eureka", eureka));
+    }
+
+    /** Its thread ends when it is idle, so nobody has to shut it down. */
+    private static Executor lane(String name) {
+        return new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_READS),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+}

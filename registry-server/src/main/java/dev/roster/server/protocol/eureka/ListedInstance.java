@@ -1,0 +1,132 @@
+package dev.roster.server.protocol.eureka;
+
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.Origin;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegisteredInstance.StatusSource;
+import dev.roster.server.registry.Traits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * An instance of any origin as Eureka's clients are told of it.
+ *
+ * @param isGone whether a delta tells of its removal
+ */
+record ListedInstance(RegisteredInstance instance, Status status, boolean isGone) {
+
+    /**
+     * Lists an instance. Clients call every instance that is {@code UP} and no other, so that is the status of just those that Roster's
+     * own clients call.
+     */
+    static ListedInstance of(RegisteredInstance instance, boolean isCallable) {
+        Status status = statusOf(instance);
+        Status unused = status == Status.UP ? Status.OUT_OF_SERVICE : status;
+        return new ListedInstance(instance, isCallable ? Status.UP : unused, false);
+    }
+
+    static ListedInstance gone(RegisteredInstance instance) {
+        return new ListedInstance(instance, statusOf(instance), true);
+    }
+
+    private static Status statusOf(RegisteredInstance instance) {
+        return instance.statusSource() == StatusSource.REGISTERED
+                ? Status.saidBy(instance)
+                : Status.of(instance.status());
+    }
+
+    String app() {
+        return service().toUpperCase(Locale.ROOT);
+    }
+
+    /** Ids as other protocols spell them need not be unique in a service, so their instances go by Roster's. */
+    String id() {
+        Origin origin = instance.origin(EurekaInstance.PROTOCOL);
+        return origin == null ? instance.key().id().value() : origin.declared().id();
+    }
+
+    /** Tells whether a name is among its VIPs of a kind. That of an instance of another origin is the name of its service. */
+    boolean answersTo(Detail kind, String vip) {
+        String vips = instance.origin(EurekaInstance.PROTOCOL) == null ? vip() : kind.of(instance);
+        return EurekaInstance.split(vips).anyMatch(vip::equalsIgnoreCase);
+    }
+
+    /** Returns what it has said of itself, or would have as a client of Eureka, with what Roster's operators have decided. */
+    EurekaInstance shown() {
+        Declared declared = Declared.shown(instance);
+        Map<String, String> metadata = new HashMap<>(declared.metadata());
+        Origin origin = instance.origin(EurekaInstance.PROTOCOL);
+        if (origin == null) {
+            addTraits(metadata, declared.tags());
+        }
+        if (instance.weight() != EurekaInstance.weightIn(metadata)) {
+            // Spring Cloud LoadBalancer reads whole numbers only.
+            metadata.put(EurekaInstance.WEIGHT, Long.toString((long) Math.ceil(instance.weight())));
+        }
+        Map<String, String> details = origin == null ? derivedDetails(metadata) : new HashMap<>(origin.details());
+        if (instance.statusSource() == StatusSource.OVERRIDDEN || instance.statusSource() == StatusSource.MAINTENANCE) {
+            Detail.OVERRIDE.put(details, status);
+        }
+        return new EurekaInstance(declared.withMetadata(metadata), status, details);
+    }
+
+    private String service() {
+        Origin origin = instance.registration().origin();
+        return origin == null ? instance.key().service().name().value() : origin.declared().service();
+    }
+
+    private void addTraits(Map<String, String> metadata, List<String> tags) {
+        Traits traits = instance.registration().traits();
+        if (traits.zone() != null) {
+            metadata.putIfAbsent(EurekaInstance.ZONE, traits.zone());
+        }
+        if (traits.version() != null) {
+            metadata.putIfAbsent(EurekaInstance.VERSION, traits.version());
+        }
+        if (!tags.isEmpty()) {
+            metadata.putIfAbsent(EurekaInstance.TAGS, String.join(",", tags));
+        }
+    }
+
+    private Map<String, String> derivedDetails(Map<String, String> metadata) {
+        Endpoint endpoint = instance.registration().endpoint();
+        Map<String, String> details = new HashMap<>();
+        Detail.IP_ADDRESS.put(details, endpoint.host());
+        Detail.PORT.put(details, endpoint.port());
+        if (endpoint.secure()) {
+            Detail.PORT_ENABLED.put(details, false);
+            Detail.SECURE_PORT.put(details, endpoint.port());
+            Detail.SECURE_PORT_ENABLED.put(details, true);
+        }
+        Duration ttl = instance.registration().ttl();
+        if (ttl != null) {
+            Detail.LEASE_SECONDS.put(details, ttl.toSeconds());
+            Detail.RENEWAL_SECONDS.put(details, Math.ceilDiv(ttl.toSeconds(), 3));
+        }
+        Detail.VIP.put(details, vip());
+        Detail.SECURE_VIP.put(details, vip());
+        Detail.DIRTY_AT.put(details, instance.registeredAt().toEpochMilli());
+        addPages(details, endpoint, metadata);
+        return details;
+    }
+
+    /** Clients would take a name with commas for several, on which the instance has no right. */
+    private String vip() {
+        return service().contains(",") ? instance.key().service().name().value() : service();
+    }
+
+    /** Monitors that read Eureka expect every instance to name these pages. */
+    private static void addPages(Map<String, String> details, Endpoint endpoint, Map<String, String> metadata) {
+        String host = endpoint.host().contains(":") ? "[" + endpoint.host() + "]" : endpoint.host();
+        String base = (endpoint.secure() ? "https://" : "http://") + host + ":";
+        String actuator = base + metadata.getOrDefault("management.port", Integer.toString(endpoint.port()))
+                + metadata.getOrDefault("management.context-path", "/actuator");
+        Detail.HOME_PAGE.put(details, base + endpoint.port() + "/");
+        Detail.STATUS_PAGE.put(details, actuator + "/info");
+        Detail.HEALTH_PAGE.put(details, actuator + "/health");
+    }
+}

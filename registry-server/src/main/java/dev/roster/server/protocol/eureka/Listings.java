@@ -1,0 +1,108 @@
+package dev.roster.server.protocol.eureka;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.protocol.eureka.Listing.Application;
+import dev.roster.server.protocol.eureka.Listing.Applications;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.index.IndexedService;
+import dev.roster.server.registry.index.RecentChange;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds in a snapshot of the registry what a question asks for. Services whose names differ only in case are one application, since
+ * Eureka's clients cannot tell them apart. Thread-safe.
+ */
+final class Listings {
+
+    /** How far back a delta goes, as in Eureka: six polls of a client. */
+    static final Duration DELTA_WINDOW = Duration.ofMinutes(3);
+
+    /** The index replaces a service when it changes, so an entry is right for as long as its key lives. */
+    private final Cache<IndexedService, Listed> byService = Caffeine.newBuilder().weakKeys()
+            .executor(Runnable::run).build();
+
+    /** @param dependent instances whose status for clients turns with that of others, so every delta has them */
+    private record Listed(List<Application> applications, List<RegisteredInstance> dependent) {}
+
+    /** Returns nothing if there is no such application or instance, or if this member does not know all changes of a delta. */
+    Optional<? extends Listing> find(Question question, RegistrySnapshot snapshot) {
+        return switch (question) {
+            case Question.Everything() ->
+                Optional.of(Applications.of(snapshot.changedAt(), List.copyOf(byName(snapshot.services()).values())));
+            case Question.Delta() -> snapshot.changesWithin(DELTA_WINDOW).map(changes -> delta(snapshot, changes));
+            case Question.App(String name) -> byName(snapshot.named(name)).values().stream().findFirst();
+            case Question.Instance(var app, String id) ->
+                byName(app == null ? snapshot.services() : snapshot.named(app)).values().stream()
+                        .flatMap(application -> Stream.ofNullable(application.instances().get(id))).findFirst()
+                        .map(Listing.Single::new);
+            case Question.Vip vip -> Optional.of(withVip(snapshot, vip));
+        };
+    }
+
+    /**
+     * Lists each instance that has changed once, as it is now, so a client may take it in any number of times and from any member.
+     * Removals come last. A client that meets an unknown application adopts it with all that the delta lists of it, and would keep the
+     * removed instances that it has passed by then.
+     */
+    private Applications delta(RegistrySnapshot snapshot, List<RecentChange> changes) {
+        Map<String, Application> present = byName(snapshot.services());
+        Stream<RegisteredInstance> dependent = snapshot.services().stream()
+                .flatMap(service -> listed(service).dependent.stream());
+        Stream<ListedInstance> changed = Stream
+                .concat(changes.reversed().stream().map(RecentChange::instance), dependent)
+                .map(ListedInstance::gone).map(gone -> {
+                    Application application = present.get(gone.app());
+                    return application == null ? gone : application.instances().getOrDefault(gone.id(), gone);
+                });
+        return new Applications(snapshot.changedAt(), Applications.hashOf(present.values()),
+                Application.group(changed.sorted(Comparator.comparing(ListedInstance::isGone))));
+    }
+
+    private Applications withVip(RegistrySnapshot snapshot, Question.Vip vip) {
+        Stream<String> others = snapshot.withAlias(EurekaInstance.PROTOCOL, EurekaInstance.alias(vip.name())).stream()
+                .map(instance -> instance.key().service().name().value());
+        List<IndexedService> services = Stream.concat(Stream.of(vip.name()), others).distinct()
+                .flatMap(name -> snapshot.named(name).stream()).distinct().toList();
+        return Applications.of(snapshot.changedAt(), Application.group(byName(services).values().stream()
+                .flatMap(Application::stream).filter(listed -> listed.answersTo(vip.kind(), vip.name()))));
+    }
+
+    private Map<String, Application> byName(List<IndexedService> services) {
+        return services.stream().flatMap(service -> listed(service).applications.stream())
+                .collect(Collectors.groupingBy(
+                        Application::name, TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), Listings::join)));
+    }
+
+    private static Application join(List<Application> spellings) {
+        return (spellings.size() == 1 ? spellings : Application.group(spellings.stream().flatMap(Application::stream)))
+                .getFirst();
+    }
+
+    private Listed listed(IndexedService service) {
+        return byService.get(service, Listings::list);
+    }
+
+    private static Listed list(IndexedService service) {
+        Set<InstanceKey> callable = service.callable().stream().map(RegisteredInstance::key)
+                .collect(Collectors.toSet());
+        boolean mayBeProtected = service.definition().protectionThreshold() > 0;
+        return new Listed(
+                Application.group(service.instances().stream()
+                        .map(instance -> ListedInstance.of(instance, callable.contains(instance.key())))),
+                service.instances().stream().filter(instance -> instance.weight() == 0
+                        || (mayBeProtected && instance.status() == InstanceStatus.DOWN)).toList());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.roster.server.protocol.eureka;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.TokenId;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whose copy of the registry a delta may not be enough for. Thread-safe.
+ *
+ * <p>A client does not say what it has, and its hash only counts statuses. If it misses that one instance has replaced another, it calls
+ * the dead one for ever. So it is made to fetch everything when it has been away for about as long as a delta goes back, and when its
+ * rights have changed. Clients are known only by name and address, which several may share: such a refusal lasts until all of them have
+ * polled, and comes every half hour anyway, for what cannot be seen from here.
+ *
+ * <p>A client that is new to this member gets deltas. It comes from another member, which has the same changes; and when a member fails,
+ * its clients should not all fetch everything at once.
+ */
+final class Pollers {
+
+    /** Leaves room for the age of a full fetch that was reused. */
+    private static final long LONGEST_ABSENCE_NANOS = Listings.DELTA_WINDOW.minusSeconds(45).toNanos();
+
+    /** Longer than the 30 s between a client's polls. */
+    private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+    private static final long REPAIR_NANOS = TimeUnit.MINUTES.toNanos(30);
+
+    /** Some 10 MB. One that is forgotten counts as new. */
+    private static final int MAX_POLLERS = 50_000;
+
+    private final LongSupplier nanos;
+    private final Cache<Poller, Seen> seen = Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_POLLERS)
+            .build();
+
+    private record Poller(String name, @Nullable TokenId token, String address) {}
+
+    /** @param rightsHash stands for the rights, which may be large */
+    private record Seen(int rightsHash, long atNanos, long deltasFromNanos) {}
+
+    Pollers(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    void fetchedAll(Caller caller) {
+        long now = nanos.getAsLong();
+        seen.asMap().merge(poller(caller), new Seen(caller.rights().hashCode(), now, now),
+                (before, _) -> new Seen(before.rightsHash, now, before.deltasFromNanos));
+    }
+
+    /** Notes that a caller asks for a delta, and tells whether it may have one. */
+    boolean allowsDelta(Caller caller) {
+        long now = nanos.getAsLong();
+        int rightsHash = caller.rights().hashCode();
+        Seen after = seen.asMap().merge(poller(caller), new Seen(rightsHash, now, now), (before, _) -> {
+            boolean doubtful = before.rightsHash != rightsHash || now - before.atNanos > LONGEST_ABSENCE_NANOS
+                    || now - before.deltasFromNanos > REPAIR_NANOS;
+            return new Seen(rightsHash, now, doubtful ? now + REFUSAL_NANOS : before.deltasFromNanos);
+        });
+        return now - after.deltasFromNanos >= 0;
+    }
+
+    private static Poller poller(Caller caller) {
+        return new Poller(caller.name(), caller.token(), caller.address());
+    }
+}

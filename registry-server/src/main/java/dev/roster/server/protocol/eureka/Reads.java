@@ -1,0 +1,61 @@
+package dev.roster.server.protocol.eureka;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemKind;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** Decides which reads this member answers. Thread-safe; never blocks. */
+final class Reads {
+
+    private final NamespaceName namespace;
+    private final Answers answers;
+    private final Pollers pollers;
+    private final BooleanSupplier ready;
+    private final Counter refusedDeltas;
+
+    /** @param ready whether this member knows a leader and has caught up */
+    Reads(NamespaceName namespace, Answers answers, Pollers pollers, BooleanSupplier ready, MeterRegistry meters) {
+        this.namespace = namespace;
+        this.answers = answers;
+        this.pollers = pollers;
+        this.ready = ready;
+        this.refusedDeltas = Counter.builder("roster.eureka.deltas.refused")
+                .description("Polls of Eureka's clients that were told to fetch the whole registry").register(meters);
+    }
+
+    CompletableFuture<Reply> answer(Caller caller, Question question, Document.Format format) {
+        // A client that is refused keeps its copy; one that is shown nothing forgets every instance.
+        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        return switch (question) {
+            case Question.Delta delta -> delta(caller, delta, format);
+            case Question.Everything all -> answers.to(caller, all, format).thenApply(reply -> {
+                pollers.fetchedAll(caller);
+                return reply;
+            });
+            case Question.App _,Question.Instance _,Question.Vip _ -> answers.to(caller, question, format);
+        };
+    }
+
+    /**
+     * A client stays with a member for as long as it answers. One that is cut off would say that nothing changes, so it sends clients on.
+     * They have a copy to live by; applications that start have none, which is why all other reads are answered without a leader.
+     */
+    private CompletableFuture<Reply> delta(Caller caller, Question.Delta delta, Document.Format format) {
+        if (!ready.getAsBoolean()) {
+            throw Reply.refusal(ProblemKind.NO_LEADER, "This member may have missed changes; ask another one");
+        }
+        return answers.to(caller, delta, format).thenApply(reply -> {
+            if (pollers.allowsDelta(caller) && reply instanceof Content) {
+                return reply;
+            }
+            refusedDeltas.increment();
+            return Reply.FETCH_ALL;
+        });
+    }
+}
