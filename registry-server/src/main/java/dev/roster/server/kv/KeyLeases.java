@@ -62,7 +62,8 @@ public final class KeyLeases {
     }
 
     /** Grants a lease without a marker, and attaches something to it. If that is refused, the lease is given back. */
-    <T> CompletableFuture<T> withLease(LeaseId id, Duration ttl, Function<LeaseId, CompletableFuture<T>> attach) {
+    public <T> CompletableFuture<T> withLease(LeaseId id, Duration ttl,
+            Function<LeaseId, CompletableFuture<T>> attach) {
         if (ttl.compareTo(GrantLease.MIN_TTL) < 0 || ttl.compareTo(GrantLease.LONGEST_TTL) > 0) {
             throw new InvalidArgumentException("ttl", ttl, "1 to " + GrantLease.LONGEST_TTL.toSeconds() + " seconds");
         }
@@ -85,7 +86,7 @@ public final class KeyLeases {
     }
 
     /** Ends a lease that nobody needs any more. Nobody waits for that: if it fails, the lease ends when its time is over. */
-    void discard(LeaseId id) {
+    public void discard(LeaseId id) {
         var _ = AuditContext.outside(() -> store.revoke(new RevokeLeases(List.of(id))));
     }
 

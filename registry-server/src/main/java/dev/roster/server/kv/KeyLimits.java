@@ -57,13 +57,15 @@ public final class KeyLimits {
         return value;
     }
 
-    static void checkMost(String field, int given, int most, String unit) {
+    /** Refuses a number beyond a limit. The unit begins with a space. */
+    public static void checkMost(String field, int given, int most, String unit) {
         if (given > most) {
             throw new InvalidArgumentException(field, given + unit, "at most " + most + unit);
         }
     }
 
-    static void checkAnswer(int keys, long bytes) {
+    /** Refuses an answer that is too large. */
+    public static void checkAnswer(int keys, long bytes) {
         if (keys > MAX_ANSWER_KEYS || bytes > MAX_ANSWER_BYTES) {
             throw new AnswerTooLargeException(MAX_ANSWER_KEYS, MAX_ANSWER_BYTES);
         }

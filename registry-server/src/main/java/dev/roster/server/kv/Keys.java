@@ -143,7 +143,8 @@ public final class Keys {
         });
     }
 
-    static String named(KeyRange range) {
+    /** Names a key or a range in the audit log. */
+    public static String named(KeyRange range) {
         String name = (range.isSingleKey() ? "key " : "keys ") + KeyNames.of(range);
         return name.length() > MAX_NOTED_LENGTH ? name.substring(0, MAX_NOTED_LENGTH) + "…" : name;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** What the steps of a change need that follow one another on different threads. */
-final class Steps {
+public final class Steps {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -27,7 +27,7 @@ final class Steps {
     }
 
     /** Returns what tells a caller that nothing was done, and to come again. */
-    static StoreOverloadedException busy() {
+    public static StoreOverloadedException busy() {
         return new StoreOverloadedException(RETRY_AFTER);
     }
 }

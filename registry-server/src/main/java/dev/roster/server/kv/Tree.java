@@ -40,7 +40,10 @@ public final class Tree {
         /** Roster's own, which are those of etcd v3. */
         KEYS("keys"),
         /** Those of etcd v2. */
-        ETCD_V2("etcd-v2");
+        ETCD_V2("etcd-v2"),
+
+        /** Those of Consul. */
+        CONSUL("consul");
 
         private final String label;
 
@@ -127,7 +130,7 @@ public final class Tree {
     }
 
     /** Refuses a caller that has a role on no key at all. */
-    void requireSomewhere(Caller caller, Role needed) {
+    public void requireSomewhere(Caller caller, Role needed) {
         caller.requireSomewhere(needed, namespace, Place.Kind.KV);
     }
 

@@ -1,0 +1,63 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.Scans;
+import dev.roster.server.kv.entries.Entries;
+import dev.roster.server.kv.entries.EntryTransactions;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.consul.Queries;
+import dev.roster.server.protocol.consul.Router;
+import dev.roster.server.protocol.consul.keys.KvEndpoints;
+import dev.roster.server.protocol.consul.keys.Sightings;
+import dev.roster.server.protocol.consul.keys.TxnEndpoint;
+import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.store.Store;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Consul's keys and sessions. They are there also where the protocol is off: that member may lead, and then ends sessions. */
+@Configuration(proxyBeanMethods = false)
+class ConsulKeysConfiguration {
+
+    private final NamespaceName namespace;
+
+    ConsulKeysConfiguration(ProtocolProperties protocols) {
+        this.namespace = new NamespaceName(protocols.consul().namespace());
+    }
+
+    @Bean
+    Entries entries(Store store, Scans scans) {
+        return new Entries(store, namespace, scans);
+    }
+
+    @Bean
+    Ticker tombstoneTicker(Entries entries, ClusterView cluster) {
+        return new Ticker("consul-tombstones", () -> {
+            if (cluster.state().isLedByMember()) {
+                entries.mergeTombstones();
+            }
+        }, Duration.ofSeconds(5));
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    Sightings consulSightings(Queries queries, @Qualifier("watchExecutor") Executor executor) {
+        return new Sightings(queries, executor);
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    Routes consulKeyRoutes(Router router, Entries entries, Sightings sightings, Store store, KeyQuota quota,
+            Scans scans, ClusterView cluster) {
+        EntryTransactions transactions = new EntryTransactions(store, namespace, quota, scans);
+        return router.routes(Stream.concat(new KvEndpoints(entries, transactions, sightings).all().stream(),
+                new TxnEndpoint(transactions, cluster).all().stream()).toList());
+    }
+}

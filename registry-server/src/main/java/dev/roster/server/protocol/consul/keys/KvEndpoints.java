@@ -1,0 +1,134 @@
+package dev.roster.server.protocol.consul.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.api.kv.KeyText;
+import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.entries.Entries;
+import dev.roster.server.kv.entries.Entry;
+import dev.roster.server.kv.entries.EntryTransactions;
+import dev.roster.server.kv.entries.Step;
+import dev.roster.server.kv.entries.Step.Verb;
+import dev.roster.server.kv.entries.Verdict;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.security.Caller;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+
+/** {@code /v1/kv}. */
+public final class KvEndpoints {
+
+    private static final String PATH = "/v1/kv/";
+    private static final String NO_KEY = "Missing key name";
+    private static final Reply NOT_FOUND = Reply.EMPTY.withStatus(404);
+    private static final Pattern SPARE_SLASHES = Pattern.compile("^/+|(?<=/)/+");
+
+    private static final Operation GET = Operation.read("kv.get");
+    private static final Operation PUT = Operation.write("kv.put", "key.put");
+    private static final Operation DELETE = Operation.write("kv.delete", "key.delete").blocking();
+    private static final Operation DELETE_TREE = Operation.audited("kv.delete-tree", "key.delete-prefix")
+            .needs(Tree.WRITE).blocking();
+
+    private final Entries entries;
+    private final EntryTransactions transactions;
+    private final Sightings sightings;
+
+    /** Makes them. */
+    public KvEndpoints(Entries entries, EntryTransactions transactions, Sightings sightings) {
+        this.entries = entries;
+        this.transactions = transactions;
+        this.sightings = sightings;
+    }
+
+    /** Returns what the router serves. */
+    public List<Endpoint> all() {
+        return List.of(Endpoint.async("GET", PATH, GET, this::get),
+                Endpoint.of("PUT", PATH, PUT, this::put).about(KvEndpoints::target),
+                new Endpoint("DELETE", PATH, request -> request.has("recurse") ? DELETE_TREE : DELETE,
+                        KvEndpoints::target,
+                        (caller, request) -> completedFuture(delete(caller, request))));
+    }
+
+    private static Map<String, String> target(Request request) {
+        return Map.of("tree", Tree.Kind.CONSUL.label(), request.has("recurse") ? "prefix" : "key",
+                KeyText.of(request.rest().getBytes(UTF_8)));
+    }
+
+    /** Consul redirects a path with spare slashes to the one without them, and readers follow. */
+    private CompletableFuture<Reply> get(Caller caller, Request request) {
+        String key = SPARE_SLASHES.matcher(request.rest()).replaceAll("");
+        if (request.has("keys")) {
+            // Consul has always taken this spelling too.
+            String separator = request.text(request.has("separator") ? "separator" : "seperator");
+            return sightings.answer(request, () -> entries.names(caller, key, separator),
+                    names -> (names.isEmpty() && !key.isEmpty())
+                            ? NOT_FOUND
+                            : Sightings.listOf(names, JsonGenerator::writeString));
+        }
+        if (request.has("recurse")) {
+            return sightings.answer(request, () -> entries.list(caller, key), KvEndpoints::reply);
+        }
+        if (key.isEmpty()) {
+            throw new ConsulError(400, NO_KEY);
+        }
+        return sightings.answer(request, () -> entries.find(caller, key),
+                found -> (request.has("raw") && !found.isEmpty()) ? Reply.raw(found.getFirst().bytes()) : reply(found));
+    }
+
+    private static Reply reply(List<Entry> found) {
+        return found.isEmpty() ? NOT_FOUND : Sightings.listOf(found, EntryJson::write);
+    }
+
+    private Reply put(Caller caller, Request request) {
+        String condition = oneOf(request, "cas", "acquire", "release");
+        Verb verb = switch (condition) {
+            case "cas" -> Verb.CAS;
+            case "acquire" -> Verb.LOCK;
+            case "release" -> Verb.UNLOCK;
+            default -> Verb.SET;
+        };
+        EntryJson.checkSize(request.body().length);
+        return take(caller, Step.of(verb, request.requireRest(NO_KEY), request.body(), request.unsigned("flags"),
+                request.unsigned("cas"), request.text(verb == Verb.LOCK ? "acquire" : "release")));
+    }
+
+    private Reply delete(Caller caller, Request request) {
+        Verb verb = switch (oneOf(request, "cas", "recurse")) {
+            case "cas" -> Verb.DELETE_CAS;
+            case "recurse" -> Verb.DELETE_TREE;
+            default -> Verb.DELETE;
+        };
+        String key = verb == Verb.DELETE_TREE ? request.rest() : request.requireRest(NO_KEY);
+        return take(caller, Step.of(verb, key, new byte[0], 0, request.unsigned("cas"), ""));
+    }
+
+    /** Returns the one of some parameters that a request has, empty if it has none. */
+    private static String oneOf(Request request, String... names) {
+        List<String> given = Stream.of(names).filter(request::has).toList();
+        if (given.size() > 1) {
+            throw new ConsulError(400, "Conflicting flags: " + String.join(" and ", given));
+        }
+        return given.isEmpty() ? "" : given.getFirst();
+    }
+
+    /** A spare slash is what a script sends whose variable is not set. Without it, the path may name far more than was meant. */
+    private Reply take(Caller caller, Step step) {
+        if (SPARE_SLASHES.matcher(step.key()).find()) {
+            throw ConsulError.invalid("key", step.key(), "a name before each slash");
+        }
+        List<Verdict.Failure> failures = transactions.commit(caller, List.of(step), false).failures();
+        if (!failures.isEmpty() && failures.getFirst().reason() == Verdict.Reason.NO_SESSION) {
+            throw new ConsulError(500, EntryJson.explain(step, failures.getFirst()));
+        }
+        return Reply.of(failures.isEmpty());
+    }
+}

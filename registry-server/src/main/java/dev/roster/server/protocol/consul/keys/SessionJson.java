@@ -1,0 +1,81 @@
+package dev.roster.server.protocol.consul.keys;
+
+import dev.roster.server.kv.entries.Session;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.protocol.consul.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+
+/** Sessions as Consul's clients ask for them and are told of them. */
+final class SessionJson {
+
+    private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);
+    private static final Duration MIN_TTL = Duration.ofSeconds(10);
+    private static final Duration MAX_TTL = Duration.ofDays(1);
+
+    /** A lock delay of fewer nanoseconds is meant as seconds. */
+    private static final long MIN_NANOS = 1000;
+
+    private SessionJson() {}
+
+    /** @param node of the client, unless it names another */
+    static Session.Terms read(Fields body, String node) {
+        List<String> nodeChecks = (body.has("Checks") || body.has("NodeChecks"))
+                ? Stream.concat(body.texts("NodeChecks").stream(), body.texts("Checks").stream()).distinct().toList()
+                : List.of(Session.Terms.AGENT_CHECK);
+        return new Session.Terms(body.text("Name"), body.text("Node").isEmpty() ? node : body.text("Node"),
+                behavior(body.text("Behavior")), lockDelay(body), body.text("TTL"), nodeChecks,
+                body.objects("ServiceChecks").stream().map(check -> check.text("ID")).toList());
+    }
+
+    private static Session.Behavior behavior(String text) {
+        return switch (text) {
+            case "", "release" -> Session.Behavior.RELEASE;
+            case "delete" -> Session.Behavior.DELETE;
+            default -> throw ConsulError.invalid("Behavior setting", text, "release or delete");
+        };
+    }
+
+    private static Duration lockDelay(Fields body) {
+        long nanos = body.duration("LockDelay").orElse(DEFAULT_LOCK_DELAY).toNanos();
+        if (nanos < 0) {
+            throw ConsulError.invalid("LockDelay", body.node("LockDelay").asString(), "0s to 60s");
+        }
+        return nanos < MIN_NANOS ? Duration.ofSeconds(nanos) : Duration.ofNanos(nanos);
+    }
+
+    /** Reads the time to live, empty if there is none. */
+    static Optional<Duration> ttl(Fields body) {
+        Optional<Duration> ttl = body.duration("TTL").filter(given -> !given.isZero());
+        if (ttl.filter(given -> given.compareTo(MIN_TTL) < 0 || given.compareTo(MAX_TTL) > 0).isPresent()) {
+            throw ConsulError.invalid("Session TTL", body.text("TTL"), "10s to 24h");
+        }
+        return ttl;
+    }
+
+    static Reply reply(List<Session> sessions) {
+        return Sightings.listOf(sessions, SessionJson::write);
+    }
+
+    private static void write(JsonGenerator json, Session session) {
+        Session.Terms terms = session.terms();
+        json.writeStartObject().writeStringProperty("ID", session.id());
+        json.writeStringProperty("Name", terms.name()).writeStringProperty("Node", terms.node());
+        json.writeNumberProperty("LockDelay", terms.lockDelay().toNanos());
+        json.writeStringProperty("Behavior", terms.behavior().name().toLowerCase(Locale.ROOT));
+        json.writeStringProperty("TTL", terms.ttl()).writePOJOProperty("NodeChecks", terms.nodeChecks());
+        json.writePOJOProperty("ServiceChecks",
+                terms.serviceChecks().isEmpty()
+                        ? null
+                        : terms.serviceChecks().stream().map(id -> Map.of("ID", id)).toList());
+        json.writeNumberProperty("CreateIndex", session.created()).writeNumberProperty("ModifyIndex",
+                session.created());
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.roster.server.protocol.consul.keys;
+
+import dev.roster.server.kv.entries.Sighting;
+import dev.roster.server.protocol.consul.Queries;
+import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Request;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+
+/** Answers reads of keys and sessions as blocking queries. */
+public final class Sightings {
+
+    private final Queries queries;
+    private final Executor waker;
+
+    /** @param waker wakes those that wait */
+    public Sightings(Queries queries, Executor waker) {
+        this.queries = queries;
+        this.waker = waker;
+    }
+
+    /** A query that waits does not keep what it has found, which may be large. */
+    <T> CompletableFuture<Reply> answer(Request request, Supplier<Sighting<T>> read, Function<List<T>, Reply> reply) {
+        AtomicReference<@Nullable Sighting<T>> last = new AtomicReference<>();
+        return queries.answerFresh(request, () -> {
+            Sighting<T> sighting = read.get();
+            last.set(sighting);
+            return new Queries.Reading(sighting.index(), () -> reply.apply(sighting.found()));
+        }, _ -> Objects.requireNonNull(last.getAndSet(null)).change(waker));
+    }
+
+    static <T> Reply listOf(List<T> items, BiConsumer<JsonGenerator, T> writer) {
+        return Reply.written(json -> {
+            json.writeStartArray();
+            items.forEach(item -> writer.accept(json, item));
+            json.writeEndArray();
+        });
+    }
+}
