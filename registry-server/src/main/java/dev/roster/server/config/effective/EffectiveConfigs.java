@@ -168,6 +168,10 @@ public final class EffectiveConfigs {
                                 .cutTo(MAX_DRAFT_DIFFERENCES));
     }
 
+    ReadDocuments documents() {
+        return documents;
+    }
+
     /** It has no hash, so what is read of it is not kept. */
     private static Release unpublished(ItemKey item, DocumentFormat format, String content) {
         return new Release(item, new ReleaseEntry(0, Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadDocuments {
 
     private static final int TEXT_BYTES = 500;
-    private static final int PROPERTY_BYTES = 250;
+    private static final int PROPERTY_BYTES = 320;
 
     private final int maxWeight;
 
@@ -82,7 +82,7 @@ final class ReadDocuments {
                 .reduce(TEXT_BYTES, Integer::sum);
     }
 
-    private static String sha256(String content) {
+    static String sha256(String content) {
         try {
             return HexFormat.of().formatHex(
                     MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8)));

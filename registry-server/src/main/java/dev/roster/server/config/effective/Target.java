@@ -28,6 +28,7 @@ public record Target(NamespaceName namespace, String application, List<String> p
     /** The profile that Spring takes to be there when none is active. */
     private static final String DEFAULT_PROFILE = "default";
 
+    private static final Pattern ITEM = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
     private static final Pattern PROFILE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,62}[A-Za-z0-9])?");
 
     /** Names an application, but none of its instances. */
@@ -67,7 +68,7 @@ public record Target(NamespaceName namespace, String application, List<String> p
         return items;
     }
 
-    private static boolean isItemName(String name) {
-        return name.length() <= 128 && Pattern.matches("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", name);
+    static boolean isItemName(String name) {
+        return name.length() <= 128 && ITEM.matcher(name).matches();
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.core.io.ResourceLoader;
  * Has Spring Boot start to read configuration, as it does before there is an application, and sees which documents it takes.
  *
  * <p>Boot's own way in follows imports and asks the environment. Here the environment has nothing but where the documents are, and
- * of all that could resolve or load a location Boot finds {@link DocumentResolver} and {@link DocumentLoader} alone, since it
+ * of all that could resolve or load a location Boot finds those of this package alone, since it
  * looks for them by a class loader that knows no others.
  */
 final class BootRun {
@@ -61,7 +61,7 @@ final class BootRun {
      */
     static BitSet run(Map<Integer, SpringDocument> documents, List<String> profiles, @Nullable String platform)
             throws FailedException {
-        Budget budget = new Budget(LOOKUPS + LOOKUPS_OF_A_DOCUMENT * documents.size(), CHARACTERS);
+        Budget budget = budget(documents.size());
         List<DocumentSource> sources = new ArrayList<>();
         documents.forEach((index, document) -> sources.add(new DocumentSource(index, document, budget)));
         DefaultBootstrapContext context = new DefaultBootstrapContext();
@@ -70,6 +70,14 @@ final class BootRun {
         if (platform != null) {
             start.put("spring.main.cloud-platform", platform);
         }
+        BitSet active = new BitSet();
+        start(start, context, profiles).forEach(active::set);
+        return active;
+    }
+
+    /** Returns the numbers of the documents that Boot takes with these settings, the strongest first. */
+    static List<Integer> start(Map<String, Object> start, DefaultBootstrapContext context, List<String> profiles)
+            throws FailedException {
         ConfigurableEnvironment environment = new AbstractEnvironment() {};
         environment.getPropertySources().addFirst(new MapPropertySource("start", start));
         try {
@@ -78,10 +86,13 @@ final class BootRun {
             // Expressions and placeholders may be nested as deep as a document is long; the stack is whole again here.
             throw new FailedException(e);
         }
-        BitSet active = new BitSet();
-        environment.getPropertySources().stream().filter(DocumentSource.class::isInstance)
-                .forEach(source -> active.set(((DocumentSource) source).index()));
-        return active;
+        return environment.getPropertySources().stream().filter(DocumentSource.class::isInstance)
+                .map(source -> ((DocumentSource) source).index()).toList();
+    }
+
+    /** Returns how much Boot may ask of so many documents. */
+    static Budget budget(int documents) {
+        return new Budget(LOOKUPS + LOOKUPS_OF_A_DOCUMENT * documents, CHARACTERS);
     }
 
     /** Loads no resource. */

@@ -10,19 +10,30 @@ import java.util.Objects;
  * One document of a text, as Spring Boot's loaders make it.
  *
  * @param properties by the names that an application has for them, in the order of the document
+ * @param values the same with their types
  * @param names the same names in the same order, with what they have in common with others
  * @param telling names of properties by which Boot may decide whether the document counts
  */
-public record SpringDocument(Map<String, DocumentProperty> properties, List<SpringName> names, List<String> telling) {
+public record SpringDocument(Map<String, DocumentProperty> properties, Map<String, TypedValue> values,
+        List<SpringName> names, List<String> telling) {
 
     /** How names begin that Boot looks at before there is an application, without anything but letters. */
     private static final List<String> TELLING = List.of("springconfig", "springprofiles", "springmain");
 
     private static final int LONGEST_TELLING = 14;
 
+    /**
+     * A value as the loader made it.
+     *
+     * @param value a text, a number or a boolean
+     * @param line where the value begins, from 1
+     * @param column column of that, from 1
+     */
+    public record TypedValue(Object value, int line, int column) {}
+
     /** Takes the properties of a document, which nobody may change any more. */
-    static SpringDocument of(Map<String, DocumentProperty> properties) {
-        return new SpringDocument(Collections.unmodifiableMap(properties),
+    static SpringDocument of(Map<String, DocumentProperty> properties, Map<String, TypedValue> values) {
+        return new SpringDocument(Collections.unmodifiableMap(properties), Collections.unmodifiableMap(values),
                 properties.keySet().stream().map(SpringName::of).toList(),
                 properties.keySet().stream().filter(SpringDocument::isTelling).toList());
     }

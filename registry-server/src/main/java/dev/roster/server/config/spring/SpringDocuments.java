@@ -4,6 +4,7 @@ import dev.roster.server.config.format.DocumentFlaw;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.spring.SpringDocument.TypedValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
         return documents.stream().mapToInt(document -> document.properties().size()).sum();
     }
 
-    private static List<Map<String, Loaded>> loaded(DocumentFormat format, String content) throws IOException {
+    private static List<Map<String, TypedValue>> loaded(DocumentFormat format, String content) throws IOException {
         String text = format == DocumentFormat.JSON ? JsonAsYaml.of(content) : content;
         ByteArrayResource resource = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
         return switch (format) {
@@ -70,16 +71,13 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
         };
     }
 
-    /** A value with the place that Boot gives it, if it does. */
-    private record Loaded(String value, @Nullable Location place) {}
-
-    private static List<Map<String, Loaded>> values(List<PropertySource<?>> sources) {
-        List<Map<String, Loaded>> documents = new ArrayList<>();
+    private static List<Map<String, TypedValue>> values(List<PropertySource<?>> sources) {
+        List<Map<String, TypedValue>> documents = new ArrayList<>();
         for (PropertySource<?> source : sources) {
-            Map<String, Loaded> values = new LinkedHashMap<>();
+            Map<String, TypedValue> values = new LinkedHashMap<>();
             for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
                 Origin origin = OriginLookup.getOrigin(source, name);
-                values.put(name, new Loaded(text(source.getProperty(name)),
+                values.put(name, typed(source.getProperty(name),
                         origin instanceof TextResourceOrigin text ? text.getLocation() : null));
             }
             documents.add(values);
@@ -87,12 +85,20 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
         return documents;
     }
 
-    private static String text(@Nullable Object value) {
-        return value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : String.valueOf(value);
+    private static TypedValue typed(@Nullable Object loaded, @Nullable Location place) {
+        Object value = switch (loaded) {
+            case Number number -> number;
+            case Boolean truth -> truth;
+            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
+            case null, default -> String.valueOf(loaded);
+        };
+        return place == null
+                ? new TypedValue(value, 1, 1)
+                : new TypedValue(value, place.getLine() + 1, place.getColumn() + 1);
     }
 
     /** Gives properties the places of their keys, which Boot does not tell. */
-    private static List<SpringDocument> placed(List<Map<String, Loaded>> loaded, DocumentProperties places) {
+    private static List<SpringDocument> placed(List<Map<String, TypedValue>> loaded, DocumentProperties places) {
         List<Map<String, DocumentProperty>> keys = new ArrayList<>();
         int last = -1;
         for (DocumentProperty place : places.properties()) {
@@ -104,23 +110,21 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
         }
         List<SpringDocument> documents = new ArrayList<>();
         int next = 0;
-        for (Map<String, Loaded> values : loaded) {
+        for (Map<String, TypedValue> values : loaded) {
             Map<String, DocumentProperty> at = !values.isEmpty() && next < keys.size() ? keys.get(next++) : Map.of();
             Map<String, DocumentProperty> properties = new LinkedHashMap<>();
             int number = documents.size();
             values.forEach((name, value) -> properties.put(name, property(number, name, value, at.get(name))));
-            documents.add(SpringDocument.of(properties));
+            documents.add(SpringDocument.of(properties, values));
         }
         return documents;
     }
 
-    private static DocumentProperty property(int document, String name, Loaded loaded, @Nullable DocumentProperty key) {
-        if (key != null) {
-            return new DocumentProperty(document, name, loaded.value(), key.line(), key.column());
-        }
-        Location place = loaded.place();
-        return place == null
-                ? new DocumentProperty(document, name, loaded.value(), 1, 1)
-                : new DocumentProperty(document, name, loaded.value(), place.getLine() + 1, place.getColumn() + 1);
+    private static DocumentProperty property(int document, String name, TypedValue loaded,
+            @Nullable DocumentProperty key) {
+        String text = loaded.value().toString();
+        return key == null
+                ? new DocumentProperty(document, name, text, loaded.line(), loaded.column())
+                : new DocumentProperty(document, name, text, key.line(), key.column());
     }
 }

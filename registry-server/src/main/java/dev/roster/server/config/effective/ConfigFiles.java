@@ -1,0 +1,217 @@
+package dev.roster.server.config.effective;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.GitTree;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.spring.FileSearch;
+import dev.roster.server.config.spring.FileSearch.Taken;
+import dev.roster.server.config.spring.FileSearch.UnusableFilesException;
+import dev.roster.server.config.spring.SpringDocument;
+import dev.roster.server.config.spring.SpringDocuments;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A namespace at one revision as the files that Spring Cloud Config server would see, for one caller and one answer.
+ *
+ * <p>A namespace that follows Git has the files of its commit. In any other, {@code conf/orders.yml} is the item {@code conf.orders.yml},
+ * or else {@code conf.orders} if that is YAML. Gray releases do not count: these clients would never hear that one was aborted.
+ */
+final class ConfigFiles implements FileSearch.Tree {
+
+    /** Most memory that the documents of one answer take, in bytes as {@link ReadDocuments#weight} counts them. */
+    private static final int MAX_WEIGHT = 32 * 1024 * 1024;
+
+    private static final List<String> GIT_EXTENSIONS = List.of(".yaml", ".yml", ".properties");
+    private static final List<String> ITEM_EXTENSIONS = List.of(".json", ".yaml", ".yml", ".properties");
+
+    private final ConfigView view;
+    private final NamespaceName namespace;
+    private final @Nullable GitTree git;
+    private final Caller caller;
+    private final ReadDocuments documents;
+    private final Map<ItemKey, Long> tried = new HashMap<>();
+    private final Map<String, Release> found = new HashMap<>();
+    private boolean showsSecrets;
+    private int weight;
+
+    /**
+     * All that an answer depends on.
+     *
+     * @param layout what decides which item a path leads to
+     * @param tried the revision of each item that was looked for, 0 if it did not exist
+     * @param read the items that the caller had to be allowed to read
+     * @param showsSecrets whether the caller had to be allowed to read secrets
+     */
+    record Footprint(NamespaceName namespace, List<Object> layout, Map<ItemKey, Long> tried, List<Place> read,
+            boolean showsSecrets) {
+
+        boolean isUnchanged(ReadView store) {
+            ConfigView now = new ConfigView(store);
+            return layout.equals(layoutOf(GitTree.find(store, namespace).orElse(null)))
+                    && tried.entrySet().stream()
+                            .allMatch(item -> now.currentSince(item.getKey()).orElse(0) == item.getValue());
+        }
+
+        boolean allows(Caller caller) {
+            return caller.rights().allowSomewhere(Role.READER, namespace, Kind.ITEMS)
+                    && (!showsSecrets || caller.readsSecrets(namespace))
+                    && read.stream().allMatch(place -> caller.may(Role.READER, place));
+        }
+    }
+
+    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents) {
+        caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
+        this.view = new ConfigView(store);
+        this.namespace = namespace;
+        this.git = GitTree.find(store, namespace).orElse(null);
+        this.caller = caller;
+        this.documents = documents;
+    }
+
+    /** Returns the documents that count for an application, the strongest first, with their secrets encrypted. */
+    List<Taken> search(EnvironmentQuery query, String label) {
+        try {
+            return new FileSearch(this, folders(query, label), query.fileNames(), query.profiles()).run();
+        } catch (UnusableFilesException e) {
+            throw new InvalidArgumentException("application", String.join(",", query.applications()),
+                    "files with which Spring Boot starts, but: " + SecretText.mask(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Returns a file, or its form for a profile. Unlike with properties, the first folder and the first profile win. */
+    Optional<Release> findResource(EnvironmentQuery query, String label, String path) {
+        String stem = stem(path);
+        List<String> forms = Stream.concat(query.profiles().stream()
+                .map(profile -> profile.equals("default")
+                        ? path
+                        : stem + "-" + profile + path.substring(stem.length())),
+                Stream.of(path)).toList();
+        return folders(query, label).stream()
+                .flatMap(folder -> forms.stream().flatMap(form -> find(folder + form).stream()))
+                .findFirst().map(this::release);
+    }
+
+    /** Returns the item of a file that was found. */
+    Release release(String path) {
+        return Objects.requireNonNull(found.get(path), path);
+    }
+
+    /** Refuses a caller who may not read the secrets of an item. */
+    void requireSecrets(Release release) {
+        caller.requireSecrets(namespace, "item " + release.item());
+        showsSecrets = true;
+    }
+
+    /** Returns the commit, or else the revision of the last change to an item that was looked for, deletions included. */
+    String version() {
+        return git != null
+                ? git.commit()
+                : Long.toString(
+                        tried.keySet().stream().flatMap(item -> view.findLast(item).stream())
+                                .mapToLong(ReleaseEntry::revision).max().orElse(0));
+    }
+
+    Footprint footprint() {
+        return new Footprint(namespace, layoutOf(git), Map.copyOf(tried),
+                found.values().stream().map(release -> release.item().place()).toList(), showsSecrets);
+    }
+
+    @Override
+    public List<String> extensions() {
+        return git == null ? ITEM_EXTENSIONS : GIT_EXTENSIONS;
+    }
+
+    @Override
+    public Optional<String> find(String path) {
+        if (git != null) {
+            return git.item(path).filter(this::exists).map(item -> take(path, item));
+        }
+        String stem = stem(path);
+        String usual = path.endsWith(".yaml") ? stem + ".yml" : path;
+        return item(path).map(item -> take(path, item)).or(() -> item(stem)
+                .filter(item -> usual.equals(stem + extension(view.findLast(item).orElseThrow().format()))
+                        && item(usual).isEmpty())
+                .map(item -> take(usual, item)));
+    }
+
+    @Override
+    public List<SpringDocument> load(String path) {
+        SpringDocuments read = documents.read(release(path));
+        weight += ReadDocuments.weight(read);
+        if (!read.complete() || weight > MAX_WEIGHT) {
+            DocumentFlaw flaw = read.flaw();
+            throw new InvalidArgumentException("item", release(path).item(),
+                    flaw == null
+                            ? "fewer properties in the items of one application"
+                            : flaw.expected() + " in line " + flaw.line());
+        }
+        return read.documents();
+    }
+
+    private List<String> folders(EnvironmentQuery query, String label) {
+        return git == null
+                ? List.of("")
+                : SearchFolders.of(git.searchPaths(), git::folders, query, label.isEmpty() ? git.branch() : label);
+    }
+
+    /** A file that was left out for lack of rights would not be seen to be missing. */
+    private String take(String path, ItemKey item) {
+        caller.require(Role.READER, item.place());
+        if (!found.containsKey(path)) {
+            Release release = view.getRelease(item);
+            weight += release.content().length();
+            if (weight > MAX_WEIGHT) {
+                throw new InvalidArgumentException("item", item, "fewer or smaller items for one application");
+            }
+            found.put(path, release);
+        }
+        return path;
+    }
+
+    private Optional<ItemKey> item(String path) {
+        return Optional.of(path.replace('/', '.')).filter(Target::isItemName)
+                .map(name -> new ItemKey(namespace, new ItemName(name)))
+                .filter(this::exists);
+    }
+
+    private boolean exists(ItemKey item) {
+        return tried.computeIfAbsent(item, _ -> view.currentSince(item).orElse(0)) != 0;
+    }
+
+    private static String stem(String path) {
+        int dot = path.lastIndexOf('.');
+        return dot > path.lastIndexOf('/') ? path.substring(0, dot) : path;
+    }
+
+    private static String extension(DocumentFormat format) {
+        return switch (format) {
+            case YAML -> ".yml";
+            case TEXT -> ".txt";
+            case PROPERTIES, JSON, TOML, XML -> "." + format.name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    private static List<Object> layoutOf(@Nullable GitTree git) {
+        return git == null ? List.of() : List.of(git.commit(), git.branch(), git.folder(), git.searchPaths());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.roster.server.config.effective;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.git.GitTree;
+import dev.roster.server.store.ReadView;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Which namespace a label of Spring Cloud Config stands for. It is never simply the one of that name: {@code develop} may be another team's.
+ *
+ * @param home the namespace of clients that name no label
+ * @param named namespaces by label, as the operator has set them
+ */
+public record Labels(NamespaceName home, Map<String, NamespaceName> named) {
+
+    private static final Set<String> USUAL = Set.of("main", "master");
+
+    /** As Git abbreviates. */
+    private static final int SHORTEST_COMMIT = 7;
+
+    public Labels {
+        named = Map.copyOf(named);
+    }
+
+    /** Returns the namespace of a label, if it has one. */
+    Optional<NamespaceName> find(ReadView view, String label) {
+        if (label.isEmpty() || named.containsKey(label)) {
+            return Optional.of(named.getOrDefault(label, home));
+        }
+        GitTree own = GitTree.find(view, home).orElse(null);
+        if (own == null ? USUAL.contains(label) : isAt(own, label)) {
+            return Optional.of(home);
+        }
+        return own == null
+                ? Optional.empty()
+                : GitTree.all(view).stream()
+                        .filter(tree -> tree.url().equals(own.url()) && tree.folder().equals(own.folder())
+                                && isAt(tree, label))
+                        .map(GitTree::namespace).findFirst();
+    }
+
+    private static boolean isAt(GitTree tree, String label) {
+        return tree.branch().equals(label) || (label.length() >= SHORTEST_COMMIT && tree.commit().startsWith(label));
+    }
+}

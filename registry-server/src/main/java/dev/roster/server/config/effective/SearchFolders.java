@@ -1,0 +1,44 @@
+package dev.roster.server.config.effective;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.spring.FileSearch;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The folders of a repository in which Spring Cloud Config server looks for the files of an application. */
+final class SearchFolders {
+
+    /** Most search paths with a star, once names are filled in: each is compared with every folder. */
+    private static final int MAX_PATTERNS = 100;
+
+    private SearchFolders() {}
+
+    /**
+     * Returns the folders, each once and with a slash at its end. The top is the first, and is empty.
+     *
+     * @param existing gives the folders that hold a file, in order
+     */
+    static List<String> of(List<String> searchPaths, Supplier<List<String>> existing, EnvironmentQuery query,
+            String label) {
+        List<String> paths = searchPaths.stream().flatMap(path -> filled(path, query, label)).distinct().toList();
+        long patterns = paths.stream().filter(path -> path.contains("*")).count();
+        if (patterns > MAX_PATTERNS) {
+            throw new InvalidArgumentException("profile", String.join(",", query.profiles()),
+                    "fewer applications and profiles: they make more than " + MAX_PATTERNS
+                            + " search paths with a star");
+        }
+        List<String> all = patterns == 0 ? List.of() : existing.get();
+        Stream<String> below = paths.stream()
+                .flatMap(path -> path.contains("*") ? all.stream().filter(FileSearch.matcher(path)) : Stream.of(path))
+                .filter(folder -> !folder.isEmpty()).map(folder -> folder + "/");
+        return Stream.concat(Stream.of(""), below).distinct().toList();
+    }
+
+    private static Stream<String> filled(String searchPath, EnvironmentQuery query, String label) {
+        String path = searchPath.strip().replaceAll("^/|/$", "");
+        return query.profiles().stream().flatMap(profile -> query.applications().stream()
+                .map(application -> path.replace("{application}", application).replace("{profile}", profile)
+                        .replace("{label}", label)));
+    }
+}
