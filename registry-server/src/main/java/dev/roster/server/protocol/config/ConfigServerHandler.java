@@ -1,0 +1,215 @@
+package dev.roster.server.protocol.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.config.Answers.Answer;
+import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Takes every request at the port for clients of Spring Cloud Config through the gate, and sends what comes of it. */
+public final class ConfigServerHandler implements HttpHandler {
+
+    private static final int MAX_SECRET_BYTES = 64 * 1024;
+    private static final Operation ENCRYPT = Operation.read("encrypt").needs(Role.EDITOR).blocking();
+    private static final Operation KEY_STATUS = Operation.read("encrypt.status");
+    private static final Operation HEALTH = Operation.read("health").open();
+    private static final Pattern WITH_KEY = Pattern.compile("/(encrypt|decrypt)/[^/]+/[^/]+");
+
+    private final Gate gate;
+    private final Answers answers;
+    private final @Nullable CipherKey key;
+    private final InstantSource clock;
+
+    /** An error as Spring Boot tells it. */
+    record ErrorResponse(String timestamp, int status, String error, String message, String path) {}
+
+    /** The work of a call, which may wait if its operation says so. */
+    private interface Work<T> {
+        T run(Caller caller) throws Exception;
+    }
+
+    /**
+     * Makes it.
+     *
+     * @param key null if none is set
+     */
+    public ConfigServerHandler(Gate gate, Answers answers, @Nullable CipherKey key, InstantSource clock) {
+        this.gate = gate;
+        this.answers = answers;
+        this.key = key;
+        this.clock = clock;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        try {
+            switch (exchange.method()) {
+                case "GET", "HEAD" -> get(exchange);
+                case "POST" -> post(exchange);
+                default -> throw onlyReads();
+            }
+        } catch (ProblemException e) {
+            refuse(exchange, e.report());
+        }
+    }
+
+    private void get(HttpExchange exchange) {
+        switch (exchange.path()) {
+            case "/actuator/health" -> call(exchange, HEALTH, _ -> answers.isReady(),
+                    up -> sendJson(exchange, up ? 200 : 503, Map.of(), Map.of("status", up ? "UP" : "OUT_OF_SERVICE")));
+            case "/encrypt/status" -> call(exchange, KEY_STATUS, _ -> requireKey(),
+                    _ -> sendJson(exchange, 200, Map.of(), Map.of("status", "OK")));
+            case "/key" -> throw notFound("Roster hands out no key; encrypt by POST /encrypt");
+            default -> {
+                ConfigRequest request = ConfigRequest.of(exchange.path(), decoded("query", exchange::query),
+                        header(exchange, "Accept"));
+                call(exchange, request.form().operation(), caller -> answers.get(caller, request),
+                        answer -> send(exchange, request, answer));
+            }
+        }
+    }
+
+    private void post(HttpExchange exchange) {
+        Matcher named = WITH_KEY.matcher(exchange.path());
+        switch (named.matches() ? "/" + named.group(1) : exchange.path()) {
+            case "/encrypt" ->
+                call(exchange, ENCRYPT, caller -> encrypt(caller, exchange), text -> exchange.respondText(200, text));
+            case "/decrypt" ->
+                throw notFound("Roster decrypts values only within the configuration that a caller may read");
+            case "/monitor" -> throw notFound(
+                    "Roster sends nothing to Spring Cloud Bus; point the webhook at the Git source of the namespace");
+            default -> throw onlyReads();
+        }
+    }
+
+    private String encrypt(Caller caller, HttpExchange exchange) {
+        caller.requireSomewhere(Role.EDITOR, gate.namespace(), Kind.ITEMS);
+        int bytes = exchange.body().length;
+        if (bytes == 0 || bytes > MAX_SECRET_BYTES) {
+            throw ProblemException.invalidArgument("body", bytes + " bytes", "1 to " + MAX_SECRET_BYTES + " bytes");
+        }
+        String body = new String(exchange.body(), UTF_8);
+        boolean form = header(exchange, "Content-Type").startsWith("application/x-www-form-urlencoded");
+        return requireKey().encrypt(form ? decoded("body", () -> URLDecoder.decode(body, UTF_8)) : body);
+    }
+
+    private CipherKey requireKey() {
+        if (key == null) {
+            throw notFound("There is no key: set roster.protocol.config.encrypt-key");
+        }
+        return key;
+    }
+
+    private <T> void call(HttpExchange exchange, Operation operation, Work<T> work, Consumer<T> send) {
+        var _ = gate.call(operation, exchange, credentials(exchange), caller -> outcome(work, caller))
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        send.accept(result);
+                    } else {
+                        refuse(exchange, gate.problem(failure));
+                    }
+                });
+    }
+
+    private static <T> CompletableFuture<T> outcome(Work<T> work, Caller caller) {
+        try {
+            return CompletableFuture.completedFuture(work.run(caller));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(new CancellationException("the member stops"));
+        } catch (Exception e) {
+            // The edge of the call: the gate knows what each failure means.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** The client's property {@code token} has a header of its own. */
+    private static @Nullable Credentials credentials(HttpExchange exchange) {
+        Credentials usual = exchange.credentials();
+        String token = header(exchange, "X-Config-Token");
+        return usual == null && !token.isEmpty() ? new Credentials.Bearer(token) : usual;
+    }
+
+    private static void send(HttpExchange exchange, ConfigRequest request, Answer answer) {
+        Map<String, String> headers = new HashMap<>(
+                Map.of("Content-Type", request.form().mediaType(), "Cache-Control", "no-store",
+                        "X-Content-Type-Options", "nosniff"));
+        String tag = answer.tag();
+        if (tag != null) {
+            headers.put("ETag", tag);
+        }
+        boolean known = tag != null && header(exchange, "If-None-Match").contains(tag);
+        exchange.respond(known ? 304 : 200, headers, known ? new byte[0] : answer.body());
+    }
+
+    private void refuse(HttpExchange exchange, ProblemReport problem) {
+        int status = problem.kind().status();
+        Map<String, String> headers = new HashMap<>(problem.headers());
+        if (status == 401) {
+            headers.put("WWW-Authenticate", "Basic realm=\"Roster\"");
+        } else if (status == 429 || status == 503) {
+            Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
+            headers.put("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
+        }
+        String given = problem.violations().stream().filter(violation -> violation.value() != null)
+                .map(violation -> " (" + violation.field() + " is '" + violation.value() + "')")
+                .collect(Collectors.joining());
+        sendJson(exchange, status, headers,
+                new ErrorResponse(clock.instant().toString(), status, HttpStatus.valueOf(status).getReasonPhrase(),
+                        problem.detail() + given, exchange.rawPath()));
+    }
+
+    private static void sendJson(HttpExchange exchange, int status, Map<String, String> headers, Object body) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("Content-Type", "application/json");
+        exchange.respond(status, all, JsonMapper.shared().writeValueAsBytes(body));
+    }
+
+    private static String header(HttpExchange exchange, String name) {
+        return Objects.requireNonNullElse(exchange.header(name), "");
+    }
+
+    private static <T> T decoded(String field, Supplier<T> decoding) {
+        try {
+            return decoding.get();
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.invalidArgument(field, null, "two hexadecimal digits behind each percent sign");
+        }
+    }
+
+    private static ProblemException notFound(String detail) {
+        return new ProblemException(ProblemReport.of(ProblemKind.NOT_FOUND, detail));
+    }
+
+    private static ProblemException onlyReads() {
+        return new ProblemException(ProblemReport
+                .of(ProblemKind.METHOD_NOT_ALLOWED,
+                        "Configuration is only read here; publish by Roster's API or by Git")
+                .withHeader("Allow", "GET, HEAD"));
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The HTTP API of Spring Cloud Config server, for its own clients (docs/reference/config-server.md).
+ *
+ * <p>Offers {@link dev.roster.server.protocol.config.ConfigServerHandler}. It reads paths, writes answers in their forms and keeps
+ * them. Which documents count, and who may read them, is decided in {@code config.effective}.
+ */
+@NullMarked
+package dev.roster.server.protocol.config;
+
+import org.jspecify.annotations.NullMarked;
