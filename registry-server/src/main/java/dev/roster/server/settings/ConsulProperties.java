@@ -4,6 +4,9 @@ import dev.roster.server.argument.NamespaceName;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -12,14 +15,25 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param port Port for HTTP; 0 takes any that is free.
  * @param namespace Namespace of the services and keys.
  * @param datacenter Name of the one datacenter, by HTTP and in DNS.
+ * @param sharedAgent Whether calls below /v1/agent also reach services that were registered from other addresses, as clients behind
+ *     several proxies need. IDs of services must then be unique.
+ * @param deregisterCriticalAfter Time for which a check may be critical before its service is removed, if the check does not say; 0 means
+ *     for ever.
+ * @param definitions Folder of JSON files that define services, the same on all members.
  */
 public record ConsulProperties(@DefaultValue("8500") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace,
-        @DefaultValue("dc1") @Pattern(regexp = "[a-z0-9_-]{1,63}") String datacenter)
+        @DefaultValue("dc1") @Pattern(regexp = "[a-z0-9_-]{1,63}") String datacenter,
+        @DefaultValue("false") boolean sharedAgent, @DefaultValue("24h") Duration deregisterCriticalAfter,
+        @Nullable Path definitions)
         implements
             ProtocolProperties.Listener {
 
     public ConsulProperties {
         var _ = new NamespaceName(namespace);
+        if (!deregisterCriticalAfter.isZero() && deregisterCriticalAfter.toMinutes() < 1) {
+            throw new IllegalArgumentException(
+                    "deregister-critical-after is " + deregisterCriticalAfter + ", expected 0 or at least 1m");
+        }
     }
 }

@@ -1,0 +1,179 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The changes below {@code /v1/agent}: services, checks, their reports, and maintenance. */
+final class AgentWrites {
+    private static final Operation REPORT = Operation.unaudited("agent.check.update");
+
+    private final Registrar registrar;
+    private final InstanceHealth health;
+    private final Agents agents;
+    private final CheckReader checks;
+    private final Troubles troubles;
+
+    AgentWrites(Registrar registrar, InstanceHealth health, Agents agents, CheckReader checks, Troubles troubles) {
+        this.registrar = registrar;
+        this.health = health;
+        this.agents = agents;
+        this.checks = checks;
+        this.troubles = troubles;
+    }
+
+    List<Endpoint> endpoints() {
+        return List.of(
+                put("service/register", Operation.write("agent.service.register", "instance.register"), this::register)
+                        .about(request -> AuditTarget.of(request, Map.of("service", "Name", "id", "ID"))),
+                put("service/deregister/", Operation.write("agent.service.deregister", "instance.deregister"),
+                        this::deregister).about(AuditTarget::ofPath),
+                put("service/maintenance/",
+                        Operation.audited("agent.service.maintenance", "instance.maintenance").needs(Role.APPLICATION),
+                        this::maintainService).about(AuditTarget::ofPath),
+                put("maintenance", Operation.audited("agent.maintenance", "node.maintenance").needs(Role.APPLICATION),
+                        this::maintainNode),
+                put("check/register", Operation.write("agent.check.register", "check.register"), this::registerCheck)
+                        .about(request -> AuditTarget.of(request, Map.of("check", "Name", "id", "ServiceID"))),
+                put("check/deregister/", Operation.write("agent.check.deregister", "check.deregister"),
+                        this::deregisterCheck).about(AuditTarget::ofPath),
+                put("check/update/", REPORT, this::update), reporting("check/pass/", CheckStatus.PASSING),
+                reporting("check/warn/", CheckStatus.WARNING), reporting("check/fail/", CheckStatus.CRITICAL));
+    }
+
+    private static Endpoint put(String path, Operation operation, BiConsumer<Caller, Request> change) {
+        return Endpoint.of("PUT", "/v1/agent/" + path, operation, (caller, request) -> {
+            change.accept(caller, request);
+            return Reply.EMPTY;
+        });
+    }
+
+    private Endpoint reporting(String path, CheckStatus status) {
+        return put(path, REPORT, (caller, request) -> report(caller, request.rest(), status, request.text("note")));
+    }
+
+    private void register(Caller caller, Request request) {
+        try {
+            DeclaredService service = ServiceReader.read(request.json(), caller.address(), checks)
+                    .with(DeclaredService.AGENT, caller.address())
+                    .with(DeclaredService.REGISTERED_BY, caller.name().equals(Caller.ANONYMOUS) ? null : caller.name());
+            RegistrySnapshot seen = registrar.forChange(caller);
+            registrar.register(caller, seen,
+                    service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(seen, service)),
+                    request.flag("replace-existing-checks"));
+            troubles.noteUnsupported(caller, service.checks());
+        } catch (RuntimeException e) {
+            // Whatever the reason: Spring's client drops the answer and does not try again.
+            troubles.note(Troubles.Kind.REFUSED_REGISTRATION, caller, "a registration has failed: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    private static @Nullable String nodeMaintenance(RegistrySnapshot seen, DeclaredService service) {
+        return seen.onHost(service.declared().host()).stream()
+                .map(other -> ConsulTraits.details(other).get(DeclaredService.NODE_MAINTENANCE))
+                .filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private void deregister(Caller caller, Request request) {
+        registrar.deregister(caller, service(caller, request.requireRest("Missing service ID")).key());
+    }
+
+    private void maintainService(Caller caller, Request request) {
+        String reason = maintenanceReason(request);
+        maintain(caller, service(caller, request.requireRest("Missing service ID")), DeclaredService.MAINTENANCE,
+                reason);
+    }
+
+    private void maintainNode(Caller caller, Request request) {
+        String reason = maintenanceReason(request);
+        List<RegisteredInstance> services = Agents.atAddress(registrar.forChange(caller), caller);
+        if (services.isEmpty() && reason != null) {
+            throw new ConsulError(404, "No service was registered from " + caller.address()
+                    + ". Call from the host that is to be maintained");
+        }
+        Registrar.requireAll(caller, services);
+        services.forEach(instance -> maintain(caller, instance, DeclaredService.NODE_MAINTENANCE, reason));
+    }
+
+    private void maintain(Caller caller, RegisteredInstance instance, String detail, @Nullable String reason) {
+        AuditContext.note("maintenance of " + instance.key(),
+                ConsulTraits.details(instance).containsKey(detail) ? "on" : "off", reason == null ? "off" : "on");
+        registrar.amend(caller, instance.key(), service -> service.with(detail, reason));
+    }
+
+    /** Returns null if maintenance is to end. */
+    private static @Nullable String maintenanceReason(Request request) {
+        if (request.text("enable").isEmpty()) {
+            throw new ConsulError(400, "Missing value for enable");
+        }
+        String reason = request.text("reason").isEmpty() ? "No reason was given" : Wire.cut(request.text("reason"));
+        return request.flag("enable") ? reason : null;
+    }
+
+    private void registerCheck(Caller caller, Request request) {
+        Fields fields = request.json();
+        RegisteredInstance instance = service(caller, CheckReader.serviceId(fields));
+        List<DeclaredCheck> check = List.of(checks.read(fields, fields.text("Name"), Declared.of(instance)));
+        registrar.amend(caller, instance.key(), service -> service.withChecks(check));
+        troubles.noteUnsupported(caller, check);
+    }
+
+    private void deregisterCheck(Caller caller, Request request) {
+        String id = request.requireRest("Missing check ID");
+        RegisteredInstance instance = agents.only(registrar.forChange(caller), caller, DeclaredService.checkAlias(id))
+                .orElseThrow(() -> unknown(caller, "check", id));
+        registrar.amend(caller, instance.key(), service -> service.withoutCheck(id));
+    }
+
+    private void update(Caller caller, Request request) {
+        Fields fields = request.json();
+        report(caller, request.rest(), Wire.status(fields.text("Status")), fields.text("Output"));
+    }
+
+    private void report(Caller caller, String id, CheckStatus status, String output) {
+        String alias = DeclaredService.checkAlias(id);
+        RegisteredInstance instance = agents.latest(registrar.current(caller), caller, alias).or(() -> {
+            RegistrySnapshot fresh = registrar.forChange(caller);
+            return agents.latest(fresh, caller, alias).or(() -> Agents.registeredElsewhere(fresh, caller, alias));
+        }).orElseThrow(() -> unknown(caller, "check", id));
+        CheckId check = ForeignNames.check(id);
+        if (instance.registration().checks().stream()
+                .noneMatch(other -> other.id().equals(check) && other.method() instanceof CheckMethod.Report)) {
+            throw new ConsulError(500, "CheckID \"" + id + "\" does not have associated TTL");
+        }
+        health.report(caller, instance.key(), check, status, Wire.cut(output));
+    }
+
+    private RegisteredInstance service(Caller caller, String id) {
+        return agents.only(registrar.forChange(caller), caller, DeclaredService.idAlias(id))
+                .orElseThrow(() -> unknown(caller, "service", id));
+    }
+
+    private ConsulError unknown(Caller caller, String what, String id) {
+        String text = "Unknown " + what + " ID \"" + id
+                + "\". Send the ID and not the name, from the address that has registered it";
+        troubles.note(Troubles.Kind.UNKNOWN_ID, caller, text);
+        return new ConsulError(404, text);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.Caller;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the instance that a client means by an id. Consul has an agent on each host, and ids are unique only there: Spring gives all
+ * instances of an application the same one. So the services of a client's agent are those that were registered from its address, or at it.
+ */
+final class Agents {
+    private static final Comparator<RegisteredInstance> BY_AGE = Comparator.comparing(RegisteredInstance::registeredAt);
+
+    private final boolean shared;
+    private final Troubles troubles;
+
+    /** Makes it; if the agent is shared, every client also reaches the services of all others. */
+    Agents(boolean shared, Troubles troubles) {
+        this.shared = shared;
+        this.troubles = troubles;
+    }
+
+    /** Returns the services of a caller's agent, the oldest first. */
+    List<RegisteredInstance> services(RegistrySnapshot snapshot, Caller caller) {
+        return (shared ? Registrar.all(snapshot).filter(Agents::hasAgent) : atAddress(snapshot, caller).stream())
+                .sorted(BY_AGE).toList();
+    }
+
+    static List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {
+        return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address()));
+    }
+
+    /** Returns the agent's service with an alias. Of several it is the last that was registered, which in Consul replaces the others. */
+    Optional<RegisteredInstance> latest(RegistrySnapshot snapshot, Caller caller, String alias) {
+        List<RegisteredInstance> found = candidates(snapshot, caller, alias);
+        if (found.size() > 1) {
+            troubles.note(Troubles.Kind.AMBIGUOUS_ID, caller, ambiguity(alias, found));
+        }
+        return found.stream().max(BY_AGE);
+    }
+
+    /** Returns the same for a change that must not hit another instance: it is refused unless all earlier ones are down. */
+    Optional<RegisteredInstance> only(RegistrySnapshot snapshot, Caller caller, String alias) {
+        Optional<RegisteredInstance> latest = latest(snapshot, caller, alias);
+        List<RegisteredInstance> found = candidates(snapshot, caller, alias);
+        if (found.stream().anyMatch(other -> other.status() != InstanceStatus.DOWN
+                && !other.key().equals(latest.orElseThrow().key()))) {
+            throw new ConsulError(409, ambiguity(alias, found));
+        }
+        return latest;
+    }
+
+    /**
+     * Returns the one service with an alias that the caller has registered through another gateway. It serves reports alone: a
+     * deregistration that is sent twice would remove the last sibling.
+     */
+    static Optional<RegisteredInstance> registeredElsewhere(RegistrySnapshot snapshot, Caller caller, String alias) {
+        List<RegisteredInstance> found = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
+                .filter(instance -> has(instance, DeclaredService.REGISTERED_BY, caller.name())).toList();
+        return found.size() == 1 && !has(found.getFirst(), DeclaredService.AGENT, host(found.getFirst()))
+                ? Optional.of(found.getFirst())
+                : Optional.empty();
+    }
+
+    private List<RegisteredInstance> candidates(RegistrySnapshot snapshot, Caller caller, String alias) {
+        List<RegisteredInstance> all = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
+                .filter(Agents::hasAgent).toList();
+        List<RegisteredInstance> own = all.stream().filter(instance -> host(instance).equals(caller.address())
+                || has(instance, DeclaredService.AGENT, caller.address())).toList();
+        return shared && own.isEmpty() ? all : own;
+    }
+
+    private static boolean hasAgent(RegisteredInstance instance) {
+        return instance.origin(ConsulTraits.PROTOCOL) != null
+                && !ConsulTraits.details(instance).containsKey(ConsulTraits.NODE);
+    }
+
+    private static boolean has(RegisteredInstance instance, String detail, String value) {
+        return value.equals(ConsulTraits.details(instance).get(detail));
+    }
+
+    private static String host(RegisteredInstance instance) {
+        return instance.registration().endpoint().host();
+    }
+
+    private static String ambiguity(String alias, List<RegisteredInstance> found) {
+        return found.size() + " services of this agent have the " + alias.replaceFirst(":", " ")
+                + ", such as on the nodes "
+                + ConsulTraits.node(found.getFirst()) + " and " + ConsulTraits.node(found.getLast())
+                + ". Give each an ID of its own, and remove old ones by /v1/catalog/deregister";
+    }
+}

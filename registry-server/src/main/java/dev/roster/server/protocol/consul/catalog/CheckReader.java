@@ -1,0 +1,196 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.registry.Check;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckMethod.Schedule;
+import dev.roster.server.registry.CheckRequest;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.CheckTls;
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignNames;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads definitions of checks. Spring's client takes no notice of a refused registration, so only what Consul would refuse is refused.
+ * Times are brought into Roster's ranges, and a check that members cannot make is critical and says why.
+ *
+ * @param deregisterAfter for checks that do not say; zero for never
+ */
+record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    private static final List<String> CALLS = List.of("HTTP", "TCP", "GRPC", "UDP", "H2PING", "OSService");
+
+    /** For Consul's agent these are the machine of the service. */
+    private static final Set<String> OWN_HOST = Set.of("", "localhost", "127.0.0.1", "::1", "0.0.0.0");
+
+    /** {@link URI} knows no hosts with underscores, which containers have. */
+    private static final Pattern TARGET = Pattern.compile("(?:(?<scheme>(?i:https?))://)?(?:(?<user>[^/?@]*)@)?"
+            + "(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?");
+
+    /** Tells a check from the empty object that clients send in place of none. */
+    static boolean definesCheck(Fields fields) {
+        return isScript(fields) || !kind(fields).isEmpty() || time(fields, "Interval").isPresent();
+    }
+
+    /** Returns the id that a check gives itself. */
+    static String id(Fields fields, String otherwise) {
+        return ServiceReader.textOr(fields, "CheckID", ServiceReader.textOr(fields, "ID", otherwise));
+    }
+
+    /** Returns the service of a check that is defined on its own. */
+    static String serviceId(Fields fields) {
+        if (fields.text("Name").isEmpty()) {
+            throw new ConsulError(400, "Missing check name");
+        }
+        if (fields.text("ServiceID").isEmpty()) {
+            throw new ConsulError(400, "Roster makes no checks of nodes: give the check a ServiceID");
+        }
+        return fields.text("ServiceID");
+    }
+
+    static CheckStatus status(Fields fields) {
+        return Wire.status(ServiceReader.textOr(fields, "Status", "critical"));
+    }
+
+    DeclaredCheck read(Fields fields, String defaultId, Declared service) {
+        String kind = kind(fields);
+        validate(fields, kind);
+        String id = id(fields, defaultId);
+        return new DeclaredCheck(id, ServiceReader.textOr(fields, "Name", "Service '" + service.service() + "' check"),
+                fields.text("Notes"), kind.toLowerCase(Locale.ROOT), result(fields, kind, id, service.host()));
+    }
+
+    private static String kind(Fields fields) {
+        if (time(fields, "TTL").isPresent()) {
+            return "TTL";
+        }
+        boolean alias = !fields.text("AliasService").isEmpty() || !fields.text("AliasNode").isEmpty();
+        return CALLS.stream().filter(call -> !fields.text(call).isEmpty()).findFirst().orElse(alias ? "Alias" : "");
+    }
+
+    private static boolean isScript(Fields fields) {
+        return !fields.texts("Args").isEmpty() || !fields.texts("ScriptArgs").isEmpty()
+                || !fields.text("Script").isEmpty();
+    }
+
+    private static void validate(Fields fields, String kind) {
+        if (isScript(fields)) {
+            throw new ConsulError(400, "Scripts are disabled on this agent; have the script report to a TTL check");
+        }
+        if (kind.isEmpty()) {
+            throw new ConsulError(400, "Invalid check: it needs a TTL above 0, or one of HTTP, TCP and GRPC");
+        }
+        if (CALLS.contains(kind) != time(fields, "Interval").isPresent()) {
+            throw new ConsulError(400, "Invalid check: Interval must be " + (CALLS.contains(kind) ? "> 0" : "left out")
+                    + " for " + kind + " checks");
+        }
+    }
+
+    private DeclaredCheck.Result result(Fields fields, String kind, String id, String host) {
+        CheckStatus initial = status(fields);
+        Duration after = time(fields, "DeregisterCriticalServiceAfter").orElse(deregisterAfter);
+        try {
+            return new DeclaredCheck.Judged(new Check(ForeignNames.check(id), method(fields, kind, host), initial,
+                    after.isZero() ? null : clamp(after, Check.MIN_DEREGISTER_AFTER, Check.MAX_DEREGISTER_AFTER)));
+        } catch (InvalidArgumentException e) {
+            // Without the value: it may be a secret, and every reader sees the output.
+            return new DeclaredCheck.Fixed(CheckStatus.CRITICAL,
+                    "Roster cannot make this check. For " + e.field() + " it expects " + e.expected(), false);
+        }
+    }
+
+    private CheckMethod method(Fields fields, String kind, String host) {
+        return switch (kind) {
+            case "TTL" -> new CheckMethod.Report(clamp(time(fields, kind).orElseThrow(), SECOND, Duration.ofDays(1)));
+            case "HTTP" -> http(fields, target(fields, kind, host));
+            case "TCP" -> tcp(fields, target(fields, kind, host));
+            case "GRPC" -> grpc(fields, target(fields, kind, host));
+            default -> throw new InvalidArgumentException("the type", kind, "TTL, HTTP, TCP or GRPC");
+        };
+    }
+
+    private static Matcher target(Fields fields, String kind, String host) {
+        Matcher target = TARGET.matcher(fields.text(kind));
+        boolean http = kind.equals("HTTP");
+        if (!target.matches() || target.group(http ? "scheme" : "port") == null) {
+            throw new InvalidArgumentException(kind, null, http ? "a URL with http or https" : "host:port");
+        }
+        String named = bare(target.group("host"));
+        if (!OWN_HOST.contains(named) && !named.equals(bare(host))) {
+            throw new InvalidArgumentException(kind, named,
+                    "the address of the service, " + host + ": members call no other host");
+        }
+        return target;
+    }
+
+    private static String bare(String host) {
+        return ForeignNames.fold(host.replace("[", "").replace("]", ""));
+    }
+
+    private CheckMethod http(Fields fields, Matcher url) {
+        if (!fields.text("Body").isEmpty()) {
+            throw new InvalidArgumentException("Body", null, "none");
+        }
+        if (url.group("user") != null) {
+            throw new InvalidArgumentException("HTTP", null, "a URL without a user: send Authorization by Header");
+        }
+        boolean secure = url.group("scheme").equalsIgnoreCase("https");
+        int port = Integer.parseInt(Objects.requireNonNullElse(url.group("port"), secure ? "443" : "80"));
+        String path = Objects.requireNonNullElse(url.group("path"), "");
+        return new CheckMethod.Http(path.startsWith("/") ? path : "/" + path, port, secure ? tls(fields) : null,
+                schedule(fields),
+                new CheckRequest(ServiceReader.textOr(fields, "Method", "GET"), fields.textsMap("Header")));
+    }
+
+    private static CheckMethod tcp(Fields fields, Matcher target) {
+        if (fields.flag("TCPUseTLS")) {
+            throw new InvalidArgumentException("TCPUseTLS", true, "false");
+        }
+        return new CheckMethod.Tcp(Integer.valueOf(target.group("port")), schedule(fields));
+    }
+
+    private CheckMethod grpc(Fields fields, Matcher target) {
+        return new CheckMethod.Grpc(Objects.requireNonNullElse(target.group("path"), "/").substring(1),
+                Integer.valueOf(target.group("port")), fields.flag("GRPCUseTLS") ? tls(fields) : null,
+                schedule(fields));
+    }
+
+    private CheckTls tls(Fields fields) {
+        boolean skip = fields.flag("TLSSkipVerify");
+        if (skip && !unverifiedTls) {
+            throw new InvalidArgumentException("TLSSkipVerify", true,
+                    "false, unless roster.check.allow-unverified-tls is set");
+        }
+        String name = fields.text("TLSServerName");
+        return new CheckTls(skip ? new CheckTls.Nobody() : new CheckTls.SystemAuthorities(),
+                name.isEmpty() ? null : name);
+    }
+
+    private static Schedule schedule(Fields fields) {
+        Duration interval = clamp(time(fields, "Interval").orElseThrow(), SECOND, Duration.ofHours(1));
+        return new Schedule(interval,
+                clamp(time(fields, "Timeout").orElse(DEFAULT_TIMEOUT), Duration.ofMillis(100), interval),
+                Math.clamp(fields.number("SuccessBeforePassing", 1), 1, Schedule.MAX_IN_A_ROW),
+                Math.clamp(fields.number("FailuresBeforeCritical", 1), 1, Schedule.MAX_IN_A_ROW));
+    }
+
+    private static Optional<Duration> time(Fields fields, String name) {
+        return fields.duration(name).filter(Duration::isPositive);
+    }
+
+    private static Duration clamp(Duration time, Duration least, Duration most) {
+        return Duration.ofMillis(Math.clamp(time.toMillis(), least.toMillis(), most.toMillis()));
+    }
+}

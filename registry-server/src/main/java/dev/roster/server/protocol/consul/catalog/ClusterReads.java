@@ -1,0 +1,115 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.ClusterView.ClusterMember;
+import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.security.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Roster's members as Consul's servers, the caller's token, and refusals of what Roster does in another way or not at all. */
+public final class ClusterReads {
+    /** The release of Consul that members answer like. Clients choose calls by it, so it is not Roster's own. */
+    private static final String VERSION = "1.22.0";
+
+    private static final int ALIVE = 1;
+    private static final int FAILED = 4;
+
+    private static final Map<String, List<String>> UNSUPPORTED = Map.of(
+            "Tokens and rights are Roster's own: manage them in its console", List.of("acl/"),
+            "Roster has no service mesh", List.of("connect/", "config/", "discovery-chain/", "agent/connect/",
+                    "health/connect/", "catalog/connect/"),
+            "Use 'bin/roster members'", List.of("operator/", "agent/join/", "agent/leave", "agent/force-leave/"),
+            "Use 'bin/roster backup'", List.of("snapshot"),
+            "The folder of definitions is read again by itself", List.of("agent/reload"),
+            "Roster has no events, prepared queries or coordinates",
+            List.of("event/", "query/", "coordinate/"));
+
+    private final ClusterView cluster;
+    private final String datacenter;
+
+    /** The versions are those of Consul's gossip, which clients require though none is spoken. */
+    private record Member(String name, String addr, int port, Map<String, String> tags, int status, int protocolMin,
+            int protocolMax, int protocolCur, int delegateMin, int delegateMax, int delegateCur) {}
+
+    private record Config(String datacenter, String primaryDatacenter, String nodeName, String nodeId, String revision,
+            boolean server, String version) {}
+
+    /** Makes it. */
+    public ClusterReads(ClusterView cluster, String datacenter) {
+        this.cluster = cluster;
+        this.datacenter = datacenter;
+    }
+
+    /** Returns its endpoints. Clients ask for the leader without a token, to see whether anybody is there. */
+    public List<Endpoint> endpoints() {
+        List<Endpoint> all = new ArrayList<>(List.of(get("status/leader", true, _ -> leader()),
+                get("status/peers", true, _ -> addresses(cluster.state(), ClusterMember::voter).toList()),
+                get("catalog/datacenters", true, _ -> List.of(datacenter)),
+                get("agent/members", false, _ -> cluster.state().members().stream().map(this::member).toList()),
+                get("agent/self", false, this::self), get("acl/token/self", false, ClusterReads::token)));
+        UNSUPPORTED.forEach((why, paths) -> paths.forEach(path -> all.addAll(refusals(path, why))));
+        return all;
+    }
+
+    private static Endpoint get(String path, boolean open, Function<Caller, Object> answer) {
+        Operation read = Operation.read(path.replace('/', '.'));
+        return Endpoint.async("GET", "/v1/" + path, open ? read.open() : read,
+                (caller, _) -> CompletableFuture.completedFuture(Wire.reply(answer.apply(caller))));
+    }
+
+    private static List<Endpoint> refusals(String path, String why) {
+        return Stream.of("GET", "PUT", "POST", "DELETE")
+                .map(method -> Endpoint.async(method, "/v1/" + path, Operation.read("unsupported").open(),
+                        (_, _) -> CompletableFuture.failedFuture(new ConsulError(501, "Not supported. " + why))))
+                .toList();
+    }
+
+    private String leader() {
+        ClusterState state = cluster.state();
+        return addresses(state, member -> member.id().equals(state.leader())).findFirst().orElse("");
+    }
+
+    private static Stream<String> addresses(ClusterState state, Predicate<ClusterMember> wanted) {
+        return state.members().stream().filter(wanted).map(ClusterReads::address);
+    }
+
+    private static String address(ClusterMember member) {
+        return Objects.requireNonNullElse(member.address(), member.id() + ":0");
+    }
+
+    private Member member(ClusterMember member) {
+        Wire.Address at = Wire.Address.parse(address(member));
+        Map<String, String> tags = Map.of("role", "consul", "dc", datacenter, "id", Wire.uuid(member.id()), "port",
+                Integer.toString(at.port()), "build", VERSION + ":roster", "vsn", "2");
+        return new Member(member.id(), at.address(), at.port(), tags, member.reachable() ? ALIVE : FAILED, 1, 5, 2, 2,
+                5, 4);
+    }
+
+    /** The node is the caller's, since that is where clients look for what they have registered. */
+    private Map<String, Object> self(Caller caller) {
+        ClusterState state = cluster.state();
+        String node = ConsulTraits.nodeOf(caller.address());
+        Member self = state.members().stream().filter(member -> member.id().equals(state.member())).map(this::member)
+                .findFirst().orElseThrow(() -> new ConsulError(503, "This member is not part of a cluster"));
+        Map<String, String> consul = Map.of("server", "true", "leader", Boolean.toString(state.isLedByMember()),
+                "leader_addr", leader());
+        return Map.of("Config", new Config(datacenter, datacenter, node, Wire.uuid(node), "roster", true, VERSION),
+                "DebugConfig", Map.of(), "Member", self, "Meta", Map.of(), "Stats",
+                Map.of("consul", consul, "raft", Map.of("term", Long.toString(state.term()))));
+    }
+
+    private static Map<String, Object> token(Caller caller) {
+        return Map.of("AccessorID", Objects.toString(caller.token(), ""), "Description", caller.name(), "Local", false);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Queries;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.index.RegistryIndex;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Puts together what serves Consul's services. */
+public final class ConsulCatalog {
+    private final Settings settings;
+    private final RegistryIndex index;
+    private final Registrar registrar;
+    private final Troubles troubles;
+
+    /**
+     * What the operator has chosen.
+     *
+     * @param sharedAgent whether clients also reach the services that were registered from other addresses
+     * @param deregisterAfter how long a check that does not say may be critical before its service is removed; zero for ever
+     * @param unverifiedTls whether checks may skip the verification of certificates
+     */
+    public record Settings(NamespaceName namespace, String datacenter, boolean sharedAgent, Duration deregisterAfter,
+            boolean unverifiedTls) {}
+
+    /** Makes it. */
+    public ConsulCatalog(Settings settings, RegistryIndex index, ServiceCatalog catalog, MeterRegistry meters) {
+        this.settings = settings;
+        this.index = index;
+        this.registrar = new Registrar(settings.namespace(), index, catalog);
+        this.troubles = new Troubles(meters);
+    }
+
+    /** Returns the endpoints of agent, catalog and health. */
+    public List<Endpoint> endpoints(Queries queries, InstanceHealth health) {
+        Agents agents = new Agents(settings.sharedAgent(), troubles);
+        Lookups lookups = new Lookups(settings.namespace(), index, queries);
+        CheckReader checks = new CheckReader(settings.deregisterAfter(), settings.unverifiedTls());
+        return Stream.of(new AgentWrites(registrar, health, agents, checks, troubles).endpoints(),
+                new AgentReads(lookups, agents, settings.datacenter()).endpoints(),
+                new CatalogWrites(registrar, settings.datacenter()).endpoints(),
+                new CatalogReads(lookups, settings.datacenter()).endpoints()).flatMap(List::stream).toList();
+    }
+
+    /** Returns the definitions in a folder. */
+    public DefinitionFolder definitions(Path folder) {
+        return new DefinitionFolder(folder, registrar, new CheckReader(Duration.ZERO, settings.unverifiedTls()),
+                troubles);
+    }
+}

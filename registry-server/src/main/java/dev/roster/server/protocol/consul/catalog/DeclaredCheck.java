@@ -1,0 +1,73 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.registry.Check;
+import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.RegisteredInstance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * A check as a client of Consul has defined it.
+ *
+ * @param type Consul's word for how it is made, such as {@code ttl}; empty for one of the catalog
+ */
+record DeclaredCheck(String id, String name, String notes, String type, Result result) {
+    /** Where the status comes from. */
+    sealed interface Result {}
+
+    /** The members find it out. */
+    record Judged(Check check) implements Result {}
+
+    /**
+     * It stays until the check is registered again.
+     *
+     * @param ofNode whether it is about the node, each of whose services then has a copy
+     */
+    record Fixed(CheckStatus status, String output, boolean ofNode) implements Result {}
+
+    /** Returns the checks of an instance that Consul's clients have registered. */
+    static List<DeclaredCheck> of(RegisteredInstance instance) {
+        Map<String, String> details = ConsulTraits.details(instance);
+        List<DeclaredCheck> checks = new ArrayList<>();
+        while (details.containsKey(prefix(checks.size()) + "id")) {
+            String prefix = prefix(checks.size());
+            checks.add(read(instance, field -> details.getOrDefault(prefix + field, "")));
+        }
+        return checks;
+    }
+
+    private static DeclaredCheck read(RegisteredInstance instance, UnaryOperator<String> detail) {
+        CheckId id = ForeignNames.check(detail.apply("id"));
+        Result result = detail.apply("status").isEmpty()
+                ? new Judged(instance.registration().checks().stream().filter(check -> check.id().equals(id))
+                        .findFirst().orElseThrow())
+                : new Fixed(Wire.status(detail.apply("status")), detail.apply("output"),
+                        detail.apply("of").equals("node"));
+        return new DeclaredCheck(detail.apply("id"), detail.apply("name"), detail.apply("notes"), detail.apply("type"),
+                result);
+    }
+
+    /** Adds it to the details of an origin. The names are stored, so they never change. */
+    void write(int position, Map<String, String> details) {
+        Map<String, String> fields = new HashMap<>(Map.of("id", id, "name", name, "notes", notes, "type", type));
+        if (result instanceof Fixed(CheckStatus status, String output, boolean ofNode)) {
+            fields.putAll(Map.of("status", Wire.label(status), "output", output, "of", ofNode ? "node" : ""));
+        }
+        fields.values().removeIf(String::isEmpty);
+        fields.forEach((field, value) -> details.put(prefix(position) + field, value));
+    }
+
+    private static String prefix(int position) {
+        return "check." + (position + 1) + ".";
+    }
+
+    boolean isOfNode() {
+        return result instanceof Fixed fixed && fixed.ofNode();
+    }
+}

@@ -1,0 +1,175 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.Check;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.Registration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service as a client of Consul has defined it, on its way into a {@link Registration} or out of one. Its node and its id tell it from all
+ * others. The names of details and aliases are stored, so they never change.
+ *
+ * @param details those of the origin, without the checks'
+ */
+record DeclaredService(Declared declared, double weight, Map<String, String> details, List<DeclaredCheck> checks) {
+    /** The address from which it was registered with the agent. */
+    static final String AGENT = "agent";
+
+    /** Who has registered it with the agent, unless that was anonymous. */
+    static final String REGISTERED_BY = "registeredBy";
+
+    /** The name of the file that defines it. */
+    static final String FILE = "file";
+
+    static final String MAINTENANCE = "maintenance";
+    static final String NODE_MAINTENANCE = "nodeMaintenance";
+    static final String TAG_OVERRIDE = "enableTagOverride";
+    static final String TAGGED_ADDRESS_PREFIX = "taggedAddress.";
+
+    DeclaredService {
+        if (checks.size() > Registration.MAX_CHECKS) {
+            throw new InvalidArgumentException("Checks", checks.size() + " checks",
+                    "at most " + Registration.MAX_CHECKS + ", with those that the service has already");
+        }
+        details = Map.copyOf(details);
+        checks = List.copyOf(checks);
+    }
+
+    /** Returns the definition of an instance, empty if there is none or it has another origin. */
+    static Optional<DeclaredService> of(@Nullable RegisteredInstance instance) {
+        if (instance == null || instance.origin(ConsulTraits.PROTOCOL) == null) {
+            return Optional.empty();
+        }
+        Map<String, String> details = new HashMap<>(ConsulTraits.details(instance));
+        details.keySet().removeIf(name -> name.startsWith("check."));
+        return Optional.of(new DeclaredService(Declared.of(instance), instance.registration().traits().weight(),
+                details, DeclaredCheck.of(instance)));
+    }
+
+    static String idAlias(String id) {
+        return "id:" + id;
+    }
+
+    static String checkAlias(String id) {
+        return "check:" + id;
+    }
+
+    static String agentAlias(String address) {
+        return "agent:" + address;
+    }
+
+    String id() {
+        return declared.id();
+    }
+
+    String node() {
+        return details.getOrDefault(ConsulTraits.NODE, ConsulTraits.nodeOf(ForeignNames.host(declared.host())));
+    }
+
+    InstanceKey key(NamespaceName namespace) {
+        return declared.key(namespace, ForeignNames.fold(node()));
+    }
+
+    /** Returns the same with a detail; null removes it. */
+    DeclaredService with(String detail, @Nullable String value) {
+        Map<String, String> changed = new HashMap<>(details);
+        changed.compute(detail, (_, _) -> value);
+        return new DeclaredService(declared, weight, changed, checks);
+    }
+
+    /** Returns the same with more checks, each in place of one with its id. */
+    DeclaredService withChecks(List<DeclaredCheck> added) {
+        Map<String, DeclaredCheck> all = new LinkedHashMap<>();
+        Stream.concat(checks.stream(), added.stream()).forEach(check -> all.put(check.id(), check));
+        return new DeclaredService(declared, weight, details, List.copyOf(all.values()));
+    }
+
+    DeclaredService withoutCheck(String id) {
+        return new DeclaredService(declared, weight, details,
+                checks.stream().filter(check -> !check.id().equals(id)).toList());
+    }
+
+    /** Returns the same on a declared node. If it was at the node's address, it moves with that. */
+    DeclaredService on(String node, String address, Map<String, String> meta) {
+        Map<String, String> changed = new HashMap<>(details);
+        changed.keySet().removeIf(name -> name.startsWith(ConsulTraits.NODE_META_PREFIX));
+        meta.forEach((name, value) -> changed.put(ConsulTraits.NODE_META_PREFIX + name, value));
+        changed.put(ConsulTraits.NODE, node);
+        boolean moves = declared.host().equals(changed.put(ConsulTraits.NODE_ADDRESS, address));
+        return new DeclaredService(new Declared(declared.service(), id(), moves ? address : declared.host(),
+                declared.port(), declared.tags(), declared.metadata()), weight, changed, checks);
+    }
+
+    /** Returns the same with what outlasts a registration: maintenance, and other checks unless they are replaced. */
+    DeclaredService after(DeclaredService before, boolean replaceChecks) {
+        return new DeclaredService(declared, weight, details, replaceChecks ? List.of() : before.checks)
+                .withChecks(checks).with(MAINTENANCE, before.details.get(MAINTENANCE))
+                .with(NODE_MAINTENANCE, before.details.get(NODE_MAINTENANCE));
+    }
+
+    /** The names in the metadata are those that Spring Cloud gives them. */
+    Registration registration() {
+        Map<String, String> all = new HashMap<>(details);
+        List<Check> judged = new ArrayList<>();
+        for (int i = 0; i < checks.size(); i++) {
+            checks.get(i).write(i, all);
+            if (checks.get(i).result() instanceof DeclaredCheck.Judged(Check check)) {
+                judged.add(check);
+            }
+        }
+        Map<String, String> meta = declared.metadata();
+        boolean secure = Boolean.parseBoolean(meta.get("secure")) || declared.tags().contains("secure=true");
+        return new Registration(declared.endpoint(secure, Map.of()), null, status(),
+                declared.traits(meta.get("zone"), null, meta.get("version"), weight), judged,
+                declared.origin(ConsulTraits.PROTOCOL, all, aliases()));
+    }
+
+    private InstanceStatus status() {
+        if (details.containsKey(MAINTENANCE) || details.containsKey(NODE_MAINTENANCE)) {
+            return InstanceStatus.OUT_OF_SERVICE;
+        }
+        CheckStatus worst = checks.stream()
+                .map(check -> check.result() instanceof DeclaredCheck.Fixed fixed
+                        ? fixed.status()
+                        : CheckStatus.PASSING)
+                .max(Comparator.naturalOrder()).orElse(CheckStatus.PASSING);
+        return switch (worst) {
+            case PASSING -> InstanceStatus.UP;
+            case WARNING -> InstanceStatus.WARNING;
+            case CRITICAL -> InstanceStatus.DOWN;
+        };
+    }
+
+    private Set<String> aliases() {
+        Set<String> aliases = new HashSet<>(Set.of(idAlias(id())));
+        checks.forEach(check -> aliases.add(checkAlias(check.id())));
+        aliases.add(details.containsKey(ConsulTraits.NODE)
+                ? ConsulTraits.nodeAlias(node())
+                : agentAlias(ForeignNames.host(declared.host())));
+        if (details.containsKey(AGENT)) {
+            aliases.add(agentAlias(details.get(AGENT)));
+        }
+        if (details.containsKey(FILE)) {
+            aliases.add(FILE);
+        }
+        return aliases;
+    }
+}

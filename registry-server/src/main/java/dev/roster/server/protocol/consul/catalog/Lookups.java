@@ -1,0 +1,109 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Queries;
+import dev.roster.server.protocol.consul.Queries.Reading;
+import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.filter.Filter;
+import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes endpoints that read the registry, and that wait for its next change if the client asks for that. */
+final class Lookups {
+    /**
+     * Spring's client asks these without its token, and takes a refusal for bad health of its application. They show such callers
+     * nothing.
+     */
+    private static final Set<String> OPEN = Set.of("catalog/services", "catalog/service/", "catalog/nodes",
+            "health/checks/", "agent/services");
+
+    private final NamespaceName namespace;
+    private final RegistryIndex index;
+    private final Queries queries;
+
+    /** Filters and answers about all services take turns, and leave processors for reports and registrations. */
+    private final Semaphore turns = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
+
+    /** Looks at the registry once. It reads its parameters at once, so that a wrong one is refused before any wait. */
+    interface Lookup {
+        Found find(Caller caller, Request request, RegistrySnapshot seen);
+    }
+
+    /** What was found, and how to wait until it may be different. */
+    record Found(Reading reading, Function<RegistryIndex, CompletableFuture<?>> change, boolean costly) {
+        static Found ofService(String service, RegistrySnapshot seen, String hash, Supplier<Reply> reply) {
+            return new Found(new Reading(seen.changedAt(service), hash, reply), index -> index.changeOf(service, seen),
+                    false);
+        }
+
+        static Found ofNames(RegistrySnapshot seen, Supplier<Reply> reply) {
+            return new Found(new Reading(seen.catalogChangedAt(), reply), index -> index.catalogChange(seen), false);
+        }
+
+        static Found ofAll(RegistrySnapshot seen, Supplier<Reply> reply) {
+            return new Found(new Reading(seen.changedAt(), reply), index -> index.anyChange(seen), true);
+        }
+    }
+
+    Lookups(NamespaceName namespace, RegistryIndex index, Queries queries) {
+        this.namespace = namespace;
+        this.index = index;
+        this.queries = queries;
+    }
+
+    /** Returns the endpoint at a path below {@code /v1/}. */
+    Endpoint get(String path, Lookup lookup) {
+        Operation read = Operation.read(path.replace('/', ' ').strip().replace(' ', '.'));
+        boolean open = OPEN.contains(path);
+        return Endpoint.async("GET", "/v1/" + path, open ? read.open() : read, (caller, request) -> {
+            // Strangers may neither wait nor have anything computed.
+            if (!open || Stream.of("index", "hash", "filter").anyMatch(request::has)) {
+                caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+            }
+            return answer(caller, request, lookup);
+        });
+    }
+
+    private CompletableFuture<Reply> answer(Caller caller, Request request, Lookup lookup) {
+        // Emptied for the wait, during which it would keep an old registry in memory.
+        AtomicReference<@Nullable Found> last = new AtomicReference<>();
+        return queries.answer(request, () -> {
+            Found found = lookup.find(caller, request, RegistryIndex.await(index.current(caller)));
+            last.set(found);
+            Reading reading = found.reading();
+            return found.costly() || request.has("filter")
+                    ? new Reading(reading.index(), reading.hash(), () -> inTurn(reading.reply()))
+                    : reading;
+        }, _ -> Objects.requireNonNull(last.getAndSet(null)).change().apply(index));
+    }
+
+    private Reply inTurn(Supplier<Reply> reply) {
+        turns.acquireUninterruptibly();
+        try {
+            return reply.get();
+        } finally {
+            turns.release();
+        }
+    }
+
+    /** Returns the test that the parameter {@code filter} asks for. */
+    static <T> Predicate<T> filter(Request request, Class<T> type) {
+        return Filter.parse(request.text("filter"), type).matcher();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Consul's agent, catalog, health and status, on the registry. A service of Consul is a persistent instance whose origin keeps what Roster
+ * has no word for. Answers show the instances of every origin.
+ */
+@NullMarked
+package dev.roster.server.protocol.consul.catalog;
+
+import org.jspecify.annotations.NullMarked;

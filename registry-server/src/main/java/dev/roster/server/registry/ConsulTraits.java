@@ -1,0 +1,97 @@
+package dev.roster.server.registry;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What Consul's clients are told of an instance of any origin, alike by HTTP and by DNS. Roster keeps no nodes: the node of an instance is
+ * named after its host, unless the registration has declared one.
+ */
+public final class ConsulTraits {
+    /** The protocol of the origins that have the following details. */
+    public static final String PROTOCOL = "consul";
+
+    public static final String NODE = "node";
+    public static final String NODE_ADDRESS = "nodeAddress";
+    public static final String NODE_META_PREFIX = "nodeMeta.";
+    public static final String WARNING_WEIGHT = "warningWeight";
+
+    private ConsulTraits() {}
+
+    /** Returns the name of its node. */
+    public static String node(RegisteredInstance instance) {
+        String declared = details(instance).get(NODE);
+        return declared == null ? nodeOf(instance.registration().endpoint().host()) : declared;
+    }
+
+    /** Returns the node of a host: its name in lower case, or its IP address as one label, such as {@code 10-0-0-7}. */
+    public static String nodeOf(String host) {
+        boolean ipv4 = host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
+        return ForeignNames.fold(host.replace(ipv4 ? '.' : ':', '-'));
+    }
+
+    /** Returns the hosts after which a node may be named. */
+    public static List<String> hostsOf(String node) {
+        return Stream.of(node, node.replace('-', '.'), node.replace('-', ':')).distinct().toList();
+    }
+
+    /** Returns the alias of the instances that have declared a node. */
+    public static String nodeAlias(String node) {
+        return "node:" + ForeignNames.fold(node);
+    }
+
+    /** Returns the IP address or host name of its node. */
+    public static String nodeAddress(RegisteredInstance instance) {
+        return details(instance).getOrDefault(NODE_ADDRESS, instance.registration().endpoint().host());
+    }
+
+    /** Returns the metadata of its node, ordered by name. */
+    public static Map<String, String> nodeMeta(RegisteredInstance instance) {
+        return details(instance, NODE_META_PREFIX);
+    }
+
+    /** Returns its tags as they were written. */
+    public static List<String> tags(RegisteredInstance instance) {
+        return Declared.tagsOf(instance);
+    }
+
+    /** Returns its port, 0 if it was registered without one. */
+    public static int port(RegisteredInstance instance) {
+        Origin origin = instance.registration().origin();
+        return origin == null ? instance.registration().endpoint().port() : origin.declared().port();
+    }
+
+    /** Returns its weight as a whole number, 1 or more. */
+    public static int passingWeight(RegisteredInstance instance) {
+        return (int) Math.max(1, Math.round(instance.weight()));
+    }
+
+    /** Returns its weight while a check warns. */
+    public static int warningWeight(RegisteredInstance instance) {
+        return Integer.parseInt(details(instance).getOrDefault(WARNING_WEIGHT, "1"));
+    }
+
+    /** Returns the weight for its present status. */
+    public static int weight(RegisteredInstance instance) {
+        return instance.status() == InstanceStatus.WARNING ? warningWeight(instance) : passingWeight(instance);
+    }
+
+    /** Returns the details of its origin, none if that is not Consul. */
+    public static Map<String, String> details(RegisteredInstance instance) {
+        Origin origin = instance.origin(PROTOCOL);
+        return origin == null ? Map.of() : origin.details();
+    }
+
+    /** Returns those whose names have a prefix, ordered by the rest of the name. */
+    public static Map<String, String> details(RegisteredInstance instance, String prefix) {
+        Map<String, String> found = new TreeMap<>();
+        details(instance).forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                found.put(name.substring(prefix.length()), value);
+            }
+        });
+        return found;
+    }
+}
