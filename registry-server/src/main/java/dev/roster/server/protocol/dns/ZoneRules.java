@@ -1,0 +1,36 @@
+package dev.roster.server.protocol.dns;
+
+import dev.roster.server.registry.ForeignNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What the operator says of the names.
+ *
+ * @param domains below which they are, each short enough for an address and the datacenter before it
+ * @param ttl of all records, but for those of {@code serviceTtl}
+ * @param serviceTtl by the name of a service, or the beginning of names and {@code *}
+ * @param negativeTtl how long resolvers may remember that there is nothing
+ * @param onlyPassing whether instances must be up, without a warning
+ * @param maxAnswers most instances in an answer
+ */
+public record ZoneRules(List<String> domains, String datacenter, Duration ttl, Map<String, Duration> serviceTtl,
+        Duration negativeTtl, boolean onlyPassing, int maxAnswers) {
+
+    public ZoneRules {
+        domains = List.copyOf(domains);
+        serviceTtl = serviceTtl.entrySet().stream().collect(Collectors.toUnmodifiableMap(
+                entry -> ForeignNames.fold(entry.getKey()), Map.Entry::getValue, (first, _) -> first));
+    }
+
+    /** Returns the time for a name in lower case: its own, else that of its longest beginning. */
+    long ttlSeconds(String service) {
+        Duration found = serviceTtl.get(service);
+        for (int end = service.length(); found == null && end >= 0 && !serviceTtl.isEmpty(); end--) {
+            found = serviceTtl.get(service.substring(0, end) + "*");
+        }
+        return (found == null ? ttl : found).toSeconds();
+    }
+}
