@@ -7,6 +7,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.Interventions.HostMaintenance;
 import dev.roster.server.registry.Interventions.OperatorOverride;
 import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Guards the bytes that are in the stores of others. */
@@ -150,6 +152,27 @@ class InstanceRecordTest {
         }
     }
 
+    @Test
+    void keepsTheBytesOfVersion4() {
+        String golden = "04016802000000025550000000003ff00000000000000001016105012f000014000280cab5ee01020604"
+                + "504f53540105546f6b656e020131013208435249544943414c0008435249544943414c12686173206e6f"
+                + "74207061737365642079657480bbef970d010106636f6e73756c074d792053686f7003612f3102682e00"
+                + "02017a01610100017601046e6f6465026e310201780179000080bbef970d0180bbef970d0180bbef970d"
+                + "010000";
+        var http = new CheckMethod.Http("/", null, null, SCHEDULE,
+                new CheckRequest("POST", Map.of("Token", List.of("1", "2"))));
+        Origin origin = new Declared("My Shop", "a/1", "h.", 0, List.of("z", "a"), Map.of("", "v"))
+                .origin("consul", Map.of("node", "n1"), Set.of("y", "x"));
+        Registration registration = new Registration(new Endpoint("h", 1, false, Map.of()), null, InstanceStatus.UP,
+                Traits.NONE, List.of(check("a", http)), origin);
+        RegisteredInstance instance = RegisteredInstance.of(KEY, registration, TIME).at(5);
+
+        assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance).toBytes())).isEqualTo(golden);
+        assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(instance);
+        assertThat(InstanceRecord.dataVersion(registration.withOrigin(null))).as("for the headers alone")
+                .isEqualTo(DataVersion.ORIGINS);
+    }
+
     private static Check check(String id, CheckMethod method) {
         return new Check(new CheckId(id), method, CheckStatus.CRITICAL, null);
     }
@@ -165,7 +188,7 @@ class InstanceRecordTest {
         assertThatThrownBy(() -> InstanceRecord.read(stored(Arrays.copyOf(sound, sound.length + 1))))
                 .isInstanceOf(CorruptStateException.class);
         byte[] newer = sound.clone();
-        newer[0] = 4;
+        newer[0] = 5;
         assertThatThrownBy(() -> InstanceRecord.read(stored(newer))).isInstanceOf(CorruptStateException.class);
         byte[] senseless = sound.clone();
         senseless[2] = '/';

@@ -3,10 +3,13 @@ package dev.roster.server.registry.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckRequest;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
 import dev.roster.server.registry.Endpoint;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -93,6 +96,22 @@ class ProbeTest {
 
         assertThat(probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT)))
                 .isEqualTo(new Prober.Result(expected, output));
+    }
+
+    @Test
+    void sendsTheMethodAndHeadersOfTheCheckAndTellsNoValue() throws IOException {
+        var request = new CheckRequest("POST", Map.of("host", List.of("orders"), "Token", List.of("1", "2")));
+        var result = CompletableFuture.supplyAsync(
+                () -> probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT, request)));
+
+        try (Socket socket = server.accept()) {
+            var head = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+            assertThat(head.lines().takeWhile(line -> !line.isEmpty())).startsWith("POST / HTTP/1.1")
+                    .contains("host: orders", "Token: 1", "Token: 2", "Content-Length: 0")
+                    .noneMatch(line -> line.startsWith("Host"));
+            socket.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        }
+        assertThat(result.join()).isEqualTo(new Prober.Result(CheckStatus.PASSING, "POST /: 200"));
     }
 
     @Test
