@@ -70,8 +70,9 @@ service:
   # map of string to string: annotations of the service for clients.
   annotations: {}
 
-# map of name to port, such as {etcd: 2379}: protocols of other systems that the members speak (docs/operating/protocols.md).
-# Pods and services have that port, and the network policy treats it as it does 7400.
+# map of name to port: protocols of other systems that the members speak (docs/operating/protocols.md). With the usual ports:
+# {etcd: 2379, eureka: 8761, config: 8888, consul: 8500, dns: 8600}. Pods and services have each port, that of dns for UDP too,
+# and the network policy treats it as it does 7400. For dns, name who may ask under 'properties': roster.protocol.dns.networks.
 protocols: {}
 
 networkPolicy:

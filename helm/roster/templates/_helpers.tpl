@@ -94,6 +94,13 @@ already, as that with the certificates, is not found.
 
 {{/* Refuses what a schema cannot express. */}}
 {{- define "roster.check" -}}
+{{- $taken := dict (toString (int .Values.service.port)) "service.port" -}}
+{{- range $name, $port := .Values.protocols -}}
+{{- with get $taken (toString (int $port)) -}}
+{{- fail (printf "protocols.%s is %d, and so is %s: give each a port of its own" $name (int $port) .) -}}
+{{- end -}}
+{{- $_ := set $taken (toString (int $port)) (printf "protocols.%s" $name) -}}
+{{- end -}}
 {{- $replicas := int .Values.replicaCount -}}
 {{- if eq (mod $replicas 2) 0 -}}
 {{- fail (printf "replicaCount must be odd (1, 3, 5 or 7) and is %d: an even number of members survives no more failures than one member less" $replicas) -}}

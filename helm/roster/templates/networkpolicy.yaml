@@ -20,6 +20,10 @@ spec:
         - port: {{ $name }}
           protocol: TCP
         {{- end }}
+        {{- with .Values.protocols.dns }}
+        - port: dns-udp
+          protocol: UDP
+        {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}

@@ -21,6 +21,12 @@ spec:
       port: {{ int $port }}
       targetPort: {{ $name }}
     {{- end }}
+    {{- with .Values.protocols.dns }}
+    - name: dns-udp
+      port: {{ int . }}
+      targetPort: dns-udp
+      protocol: UDP
+    {{- end }}
     {{- if gt (int .Values.replicaCount) 1 }}
     - name: raft
       port: 7401

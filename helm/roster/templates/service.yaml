@@ -25,3 +25,9 @@ spec:
       port: {{ int $port }}
       targetPort: {{ $name }}
     {{- end }}
+    {{- with .Values.protocols.dns }}
+    - name: dns-udp
+      port: {{ int . }}
+      targetPort: dns-udp
+      protocol: UDP
+    {{- end }}

@@ -130,6 +130,11 @@ spec:
             - name: {{ $name }}
               containerPort: {{ int $port }}
             {{- end }}
+            {{- with .Values.protocols.dns }}
+            - name: dns-udp
+              containerPort: {{ int . }}
+              protocol: UDP
+            {{- end }}
             {{- if $clustered }}
             - name: raft
               containerPort: 7401

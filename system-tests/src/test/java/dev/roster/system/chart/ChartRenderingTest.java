@@ -88,6 +88,21 @@ class ChartRenderingTest {
     }
 
     @Test
+    void opensDnsForUdpToo() {
+        var chart = Chart.render("{protocols: {eureka: 8761, config: 8888, consul: 8500, dns: 8600}}");
+
+        assertThat(chart.environment()).containsEntry("ROSTER_PROTOCOL_ENABLED", "config,consul,dns,eureka");
+        assertThat(chart.container().items("ports")).filteredOn(port -> "UDP".equals(port.find("protocol")))
+                .extracting(port -> port.text("name") + " " + port.get("containerPort"))
+                .containsExactly("dns-udp 8600");
+        assertThat(chart.matching("Service")).hasSize(2).allSatisfy(service -> assertThat(service.items("spec.ports"))
+                .filteredOn(port -> "UDP".equals(port.find("protocol")))
+                .extracting(port -> port.text("targetPort") + " " + port.get("port")).containsExactly("dns-udp 8600"));
+        assertThat(chart.only("NetworkPolicy", "demo-roster").items("spec.ingress").getFirst().items("ports"))
+                .extracting(port -> port.text("port") + " " + port.text("protocol")).contains("dns TCP", "dns-udp UDP");
+    }
+
+    @Test
     void membersHaveNamesBeforeTheyAreReady() {
         var chart = Chart.render();
         var headless = chart.only("Service", chart.statefulSet().text("spec.serviceName"));

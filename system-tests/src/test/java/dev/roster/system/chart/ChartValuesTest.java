@@ -35,6 +35,7 @@ class ChartValuesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             replicaCount: 2                                   | replicaCount must be odd (1, 3, 5 or 7) and is 2
+            protocols: {consul: 8500, dns: 8500}              | protocols.dns is 8500, and so is protocols.consul
             replicaCount: 0                                   | /replicaCount
             replicaCount: 9                                   | /replicaCount
             replicaCount: three                               | /replicaCount
