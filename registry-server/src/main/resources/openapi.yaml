@@ -7009,6 +7009,20 @@ components:
         maintenance: {$ref: '#/components/schemas/HostMaintenance', description: While its host is being worked on}
         registeredAt: {type: string, format: date-time}
         revision: {type: integer, format: int64, description: Store revision of the last change of the instance}
+        origin: {$ref: '#/components/schemas/InstanceOrigin', description: Absent if it was registered by this API}
+    InstanceOrigin:
+      type: object
+      description: What the client of another registry said of an instance, in its own spelling
+      required: [protocol, service, id, host, port, tags, metadata, details]
+      properties:
+        protocol: {type: string, description: 'By which it registered, such as eureka or consul'}
+        service: {type: string}
+        id: {type: string}
+        host: {type: string}
+        port: {type: integer, format: int32, description: 0 if it has none}
+        tags: {type: array, items: {type: string}}
+        metadata: {type: object, additionalProperties: {type: string}, description: The entries that do not fit the metadata of an instance}
+        details: {type: object, additionalProperties: {type: string}, description: 'What else the protocol keeps; for people, since the names may change'}
     InstanceOverride:
       type: object
       required: [metadata, reason, by, at]

@@ -4,12 +4,15 @@ import dev.roster.api.registry.Check;
 import dev.roster.api.registry.CheckStatus;
 import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.StatusSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An instance as pages show it: its status, and why it has it. */
@@ -84,6 +87,15 @@ public record InstanceRow(Instance instance) {
     /** Host and port; an IPv6 host in brackets. */
     public String address() {
         return (instance.host().contains(":") ? "[" + instance.host() + "]" : instance.host()) + ":" + instance.port();
+    }
+
+    /** The details of its origin and the metadata that only the origin holds, ordered by name. */
+    public List<Map.Entry<String, String>> originEntries() {
+        InstanceOrigin origin = instance.origin();
+        return origin == null
+                ? List.of()
+                : Stream.concat(origin.details().entrySet().stream(), origin.metadata().entrySet().stream())
+                        .sorted(Map.Entry.comparingByKey()).toList();
     }
 
     /** Whether it is down or warns, and no operator has decided so. */

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param maintenance set while its host is being worked on, otherwise null
  * @param registeredAt when this registration was written, by the clock of the member that took the request
  * @param revision store revision of the last change of this record
+ * @param origin what the client of another registry said of it, null if it was registered by this API
  */
 public record Instance(String namespace, String service, String id, String host, int port, boolean secure,
         Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
@@ -40,7 +41,7 @@ public record Instance(String namespace, String service, String id, String host,
         @Nullable String version,
         List<String> tags, double weight, Map<String, String> metadata, List<Check> checks,
         @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance, Instant registeredAt,
-        long revision) {
+        long revision, @Nullable InstanceOrigin origin) {
     public Instance {
         if (statusSource == null) {
             // As servers told it, and clients kept it on disk, before there were checks and weights.
@@ -53,6 +54,18 @@ public record Instance(String namespace, String service, String id, String host,
         tags = tags == null ? List.of() : List.copyOf(tags);
         metadata = metadata == null ? Map.of() : Map.copyOf(metadata);
         checks = checks == null ? List.of() : List.copyOf(checks);
+    }
+
+    /** Makes an instance without an origin. */
+    public Instance(String namespace, String service, String id, String host, int port, boolean secure,
+            Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
+            Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
+            @Nullable String version, List<String> tags, double weight, Map<String, String> metadata,
+            List<Check> checks, @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance,
+            Instant registeredAt, long revision) {
+        this(namespace, service, id, host, port, secure, ports, ttl, status, statusSource, statusSince, flapping,
+                statusChanges, zone, cluster, version, tags, weight, metadata, checks, override, maintenance,
+                registeredAt, revision, null);
     }
 
     /** Makes an instance that is up and says little of itself. */

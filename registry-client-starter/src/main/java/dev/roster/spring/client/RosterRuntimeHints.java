@@ -120,6 +120,7 @@ import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.HttpProbe;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceName;
+import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.LoadBalancingTable;
@@ -205,7 +206,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             Check.class, CheckRegistration.class,
             CheckReportRequest.class, DrainResult.class, FlapRules.class, GrpcProbe.class, HeartbeatRequest.class,
             HeartbeatResult.class, HostMaintenance.class, HttpProbe.class, Instance.class, InstanceName.class,
-            InstanceOverride.class, InstanceRegistration.class, LoadBalancingTable.class, MaintenanceRequest.class,
+            InstanceOrigin.class, InstanceOverride.class, InstanceRegistration.class, LoadBalancingTable.class,
+            MaintenanceRequest.class,
             OverrideRequest.class, ProbeTls.class, Protection.class, ServiceDefinition.class,
             ServiceDefinitionRequest.class, ServiceInstances.class, ServiceReport.class, ServiceSubscribers.class,
             ServiceSummary.class,

@@ -10,6 +10,7 @@ import dev.roster.api.registry.HttpProbe;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceChange;
 import dev.roster.api.registry.InstanceName;
+import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.LoadBalancingTable;
@@ -25,6 +26,7 @@ import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckTls;
+import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.Discovery.SelectedService;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.InstanceKey;
@@ -32,6 +34,7 @@ import dev.roster.server.registry.Interventions;
 import dev.roster.server.registry.Interventions.OperatorOverride;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
+import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegisteredService.DefinedService;
@@ -61,7 +64,16 @@ public final class RegistryRecords {
                 traits.version(), List.copyOf(traits.tags()), instance.weight(), instance.metadata(),
                 instance.checks().stream().map(RegistryRecords::check).toList(),
                 override(instance.interventions().override()), maintenance(instance.interventions().maintenance()),
-                instance.registeredAt(), instance.revision());
+                instance.registeredAt(), instance.revision(), origin(registration.origin()));
+    }
+
+    private static @Nullable InstanceOrigin origin(@Nullable Origin origin) {
+        if (origin == null) {
+            return null;
+        }
+        Declared declared = origin.declared();
+        return new InstanceOrigin(origin.protocol(), declared.service(), declared.id(), declared.host(),
+                declared.port(), declared.tags(), declared.metadata(), origin.details());
     }
 
     /** Returns a service with its instances. */
