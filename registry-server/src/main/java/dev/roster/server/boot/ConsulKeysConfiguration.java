@@ -2,20 +2,29 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.entries.Entries;
+import dev.roster.server.kv.entries.EntryEdits;
+import dev.roster.server.kv.entries.EntrySessions;
 import dev.roster.server.kv.entries.EntryTransactions;
+import dev.roster.server.kv.entries.SessionReaper;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
+import dev.roster.server.protocol.consul.catalog.NodeChecks;
 import dev.roster.server.protocol.consul.keys.KvEndpoints;
+import dev.roster.server.protocol.consul.keys.SessionEndpoints;
 import dev.roster.server.protocol.consul.keys.Sightings;
 import dev.roster.server.protocol.consul.keys.TxnEndpoint;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -35,6 +44,27 @@ class ConsulKeysConfiguration {
     @Bean
     Entries entries(Store store, Scans scans) {
         return new Entries(store, namespace, scans);
+    }
+
+    @Bean
+    EntryEdits entryEdits(Store store, KeyQuota quota) {
+        return new EntryEdits(store, namespace, quota);
+    }
+
+    @Bean
+    EntrySessions entrySessions(Store store, KeyQuota quota, KeyLeases leases, Scans scans, SecureRandom random) {
+        return new EntrySessions(store, namespace, quota, leases, scans, random::nextLong);
+    }
+
+    /** A member without the protocol knows no checks, and ends no session because of them. */
+    @Bean
+    Ticker consulSessionTicker(Store store, EntrySessions sessions, Optional<NodeChecks> checks, ClusterView cluster,
+            MeterRegistry meters) {
+        SessionReaper reaper = new SessionReaper(store, sessions,
+                (node, check) -> checks.isEmpty() || checks.get().isHealthy(node, check), Thread::startVirtualThread,
+                meters);
+        return new Ticker("consul-sessions", () -> reaper.reap(cluster.state().isLedByMember()),
+                Duration.ofMillis(200));
     }
 
     @Bean
@@ -59,5 +89,13 @@ class ConsulKeysConfiguration {
         EntryTransactions transactions = new EntryTransactions(store, namespace, quota, scans);
         return router.routes(Stream.concat(new KvEndpoints(entries, transactions, sightings).all().stream(),
                 new TxnEndpoint(transactions, cluster).all().stream()).toList());
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    Routes consulSessionRoutes(Router router, EntrySessions sessions, Sightings sightings, NodeChecks checks,
+            ProtocolProperties protocols) {
+        return router
+                .routes(new SessionEndpoints(sessions, sightings, checks, protocols.consul().sessionTimeout()).all());
     }
 }

@@ -166,7 +166,8 @@ public final class Tree {
                 key.size() > KeyLimits.MAX_KEY_BYTES ? key.slice(0, KeyLimits.MAX_KEY_BYTES).concat(ZERO_BYTE) : key);
     }
 
-    List<Compare> stored(List<Compare> compares) {
+    /** Returns conditions as the store has them. */
+    public List<Compare> stored(List<Compare> compares) {
         return compares.isEmpty()
                 ? compares
                 : compares.stream()

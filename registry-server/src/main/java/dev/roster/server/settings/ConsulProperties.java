@@ -20,17 +20,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param deregisterCriticalAfter Time for which a check may be critical before its service is removed, if the check does not say; 0 means
  *     for ever.
  * @param definitions Folder of JSON files that define services, the same on all members.
+ * @param sessionTimeout Time after which a session without a TTL ends, unless it is renewed; 0 means never.
  */
 public record ConsulProperties(@DefaultValue("8500") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace,
         @DefaultValue("dc1") @Pattern(regexp = "[a-z0-9_-]{1,63}") String datacenter,
         @DefaultValue("false") boolean sharedAgent, @DefaultValue("24h") Duration deregisterCriticalAfter,
-        @Nullable Path definitions)
+        @Nullable Path definitions, @DefaultValue("0") Duration sessionTimeout)
         implements
             ProtocolProperties.Listener {
 
     public ConsulProperties {
         var _ = new NamespaceName(namespace);
+        if (!sessionTimeout.isZero() && (sessionTimeout.toSeconds() < 10 || sessionTimeout.toDays() > 365)) {
+            throw new IllegalArgumentException("session-timeout is " + sessionTimeout + ", expected 0, or 10s to 365d");
+        }
         if (!deregisterCriticalAfter.isZero() && deregisterCriticalAfter.toMinutes() < 1) {
             throw new IllegalArgumentException(
                     "deregister-critical-after is " + deregisterCriticalAfter + ", expected 0 or at least 1m");

@@ -73,9 +73,9 @@ public final class Entries {
         }));
     }
 
-    /** Tells whether these are the keys of a tree. */
-    public boolean are(Tree tree) {
-        return layout.tree.equals(tree);
+    /** Returns the one tree that it reads. */
+    public Tree tree() {
+        return layout.tree;
     }
 
     /** Returns the attributes that a key had at a revision, for whoever was allowed to read it. */

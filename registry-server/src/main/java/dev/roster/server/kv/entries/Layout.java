@@ -117,7 +117,7 @@ final class Layout {
         return List.of(delete(values.key(key)), delete(attributes.key(key)), mark(gone.key(key)));
     }
 
-    /** Returns what deletes the keys of a prefix, but for those that the same transaction puts. The first deletes values. */
+    /** Returns what deletes the keys of a prefix, but for those that the same transaction puts. */
     List<Operation> clearing(String prefix, Collection<String> spared) {
         List<Operation> operations = new ArrayList<>();
         for (Area area : List.of(values, attributes)) {

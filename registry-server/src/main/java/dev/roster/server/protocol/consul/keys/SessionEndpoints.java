@@ -1,0 +1,97 @@
+package dev.roster.server.protocol.consul.keys;
+
+import dev.roster.server.kv.entries.EntrySessions;
+import dev.roster.server.kv.entries.Session;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.security.Caller;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code /v1/session}. */
+public final class SessionEndpoints {
+
+    private static final String PATH = "/v1/session/";
+    private static final String NO_ID = "Missing session";
+
+    /** Consul waits for twice the TTL, and there are clients that renew only once in a TTL. */
+    private static final int TTL_FACTOR = 2;
+
+    private final EntrySessions sessions;
+    private final Sightings sightings;
+    private final NodeChecks checks;
+    private final Duration timeout;
+
+    /** @param timeout of sessions without a TTL; zero for none */
+    public SessionEndpoints(EntrySessions sessions, Sightings sightings, NodeChecks checks, Duration timeout) {
+        this.sessions = sessions;
+        this.sightings = sightings;
+        this.checks = checks;
+        this.timeout = timeout;
+    }
+
+    /** Returns what the router serves. */
+    public List<Endpoint> all() {
+        return List.of(
+                Endpoint.of("PUT", PATH + "create", Operation.write("session.create", "session.create"), this::create),
+                Endpoint.of("PUT", PATH + "destroy/", Operation.write("session.destroy", "session.end"), this::destroy)
+                        .about(request -> Map.of("session", request.rest())),
+                Endpoint.of("PUT", PATH + "renew/", Operation.unaudited("session.renew"), this::renew),
+                Endpoint.async("GET", PATH + "info/", Operation.read("session.info"), this::info),
+                Endpoint.async("GET", PATH + "list", Operation.read("session.list"), this::list),
+                Endpoint.async("GET", PATH + "node/", Operation.read("session.node"), this::ofNode));
+    }
+
+    private Reply create(Caller caller, Request request) {
+        Fields body = request.json();
+        Session.Terms terms = SessionJson.read(body, ConsulTraits.nodeOf(request.address()));
+        Duration ending = SessionJson.ttl(body).map(ttl -> ttl.multipliedBy(TTL_FACTOR)).orElse(timeout);
+        requireHealthy(caller, terms);
+        String id = sessions.create(caller, terms, ending);
+        return Reply.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject());
+    }
+
+    private void requireHealthy(Caller caller, Session.Terms terms) {
+        for (String check : terms.checks()) {
+            if (!checks.isHealthy(caller, terms.node(), check)) {
+                throw new ConsulError(500,
+                        "Check '" + check + "' of node '" + terms.node() + "' is missing or in critical state");
+            }
+        }
+    }
+
+    private Reply destroy(Caller caller, Request request) {
+        sessions.destroy(caller, request.requireRest(NO_ID));
+        return Reply.of(true);
+    }
+
+    private Reply renew(Caller caller, Request request) {
+        String id = request.requireRest(NO_ID);
+        return SessionJson.reply(List.of(sessions.renew(caller, id)
+                .orElseThrow(() -> new ConsulError(404, "Session id '" + id + "' not found"))));
+    }
+
+    private CompletableFuture<Reply> info(Caller caller, Request request) {
+        String id = request.requireRest(NO_ID);
+        return sightings.answer(request, () -> sessions.find(caller, id), SessionJson::reply);
+    }
+
+    private CompletableFuture<Reply> list(Caller caller, Request request) {
+        return sightings.answer(request, () -> sessions.list(caller, _ -> true), SessionJson::reply);
+    }
+
+    private CompletableFuture<Reply> ofNode(Caller caller, Request request) {
+        String node = request.requireRest("Missing node name");
+        return sightings.answer(request,
+                () -> sessions.list(caller, session -> session.terms().node().equalsIgnoreCase(node)),
+                SessionJson::reply);
+    }
+}
