@@ -98,7 +98,7 @@ final class ServerConnection {
 
     private HttpResponse<InputStream> exchange(HttpRequest request, String server)
             throws InterruptedException, OperatorCommand.Refused {
-        HttpClient client = client();
+        HttpClient client = client(caFile);
         try {
             return client.send(request, BodyHandlers.ofInputStream());
         } catch (ConnectException e) {
@@ -116,7 +116,7 @@ final class ServerConnection {
     }
 
     /** Trusts the authorities in the file that was named, and no others; without one those that the JDK trusts. */
-    private HttpClient client() throws OperatorCommand.Refused {
+    static HttpClient client(@Nullable String caFile) throws OperatorCommand.Refused {
         HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
         if (caFile != null) {
             try {

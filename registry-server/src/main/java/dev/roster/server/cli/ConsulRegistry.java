@@ -1,0 +1,71 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.cli.OperatorCommand.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Instances by Consul's catalog. Copies have no checks, and nodes of their own: an agent removes from its node what it does not know. */
+record ConsulRegistry(ForeignServer server) implements ForeignRegistry {
+
+    private static final Set<String> COPIED = Set.of("ID", "Service", "Tags", "Address", "Port", "Meta", "Weights");
+
+    @Override
+    public List<Entry> read() throws Refused {
+        JsonNode services = server.get("/v1/catalog/services");
+        if (!services.isObject()) {
+            throw server.misunderstood();
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (String service : services.propertyNames()) {
+            if (!service.equals("consul")) {
+                server.get("/v1/health/service/" + ForeignServer.segment(service))
+                        .forEach(found -> entry(found).ifPresent(entries::add));
+            }
+        }
+        return entries;
+    }
+
+    @Override
+    public void register(Entry copy) throws Refused {
+        server.send("PUT", "/v1/catalog/register", copy.copy());
+    }
+
+    /** Consul keeps a node that has lost its last service. */
+    @Override
+    public void remove(Entry copy) throws Refused {
+        String node = copy.copy().path("Node").asString("");
+        ObjectNode whole = JsonMapper.shared().createObjectNode().put("Node", node);
+        server.send("PUT", "/v1/catalog/deregister",
+                whole.deepCopy().set("ServiceID", copy.copy().path("Service").path("ID")));
+        JsonNode left = server.get("/v1/catalog/node/" + ForeignServer.segment(node));
+        if (left.isObject() && left.path("Services").isEmpty()) {
+            server.send("PUT", "/v1/catalog/deregister", whole);
+        }
+    }
+
+    private static Optional<Entry> entry(JsonNode found) {
+        if (!(found.path("Service") instanceof ObjectNode service) || !service.path("Kind").asString("").isEmpty()) {
+            return Optional.empty();
+        }
+        String node = found.path("Node").path("Node").asString("");
+        String id = service.path("ID").asString("");
+        String name = (node + "/" + id).replace(SUFFIX, "");
+        ObjectNode copy = JsonMapper.shared().createObjectNode().put("Node", node)
+                .set("Address", found.path("Node").path("Address")).set("Service", service.retain(COPIED));
+        if (node.endsWith(SUFFIX) && id.endsWith(SUFFIX)) {
+            return Optional.of(new Entry(name, true, service.path("Meta").path(MARK).asString(""), copy));
+        }
+        if (found.path("Checks").valueStream()
+                .anyMatch(check -> check.path("Status").asString("").equals("critical"))) {
+            return Optional.empty();
+        }
+        String digest = ForeignRegistry.digest(copy);
+        service.put("ID", id + SUFFIX).withObjectProperty("Meta").put(MARK, digest);
+        return Optional.of(new Entry(name, false, digest, copy.put("Node", node + SUFFIX)));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.cli.ForeignRegistry.Entry;
+import dev.roster.server.cli.OperatorCommand.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a copy in one registry of each instance that may be called in another.
+ *
+ * @param source null to remove all copies
+ * @param place names the target for people
+ */
+record InstanceMirror(@Nullable ForeignRegistry source, ForeignRegistry target, String place) implements Mirror {
+
+    /** Removals come last, so that a service whose instances were replaced is never empty. */
+    @Override
+    public List<Step> plan() throws Refused {
+        Map<String, Entry> wanted = byName(source == null ? List.of() : source.read(), false);
+        List<Entry> present = target.read();
+        wanted.keySet().removeAll(byName(present, false).keySet());
+        Map<String, Entry> copies = byName(present, true);
+        List<Step> steps = new ArrayList<>();
+        wanted.forEach((name, instance) -> {
+            Entry copy = copies.remove(name);
+            if (copy == null || !copy.digest().equals(instance.digest())) {
+                steps.add(new Step((copy == null ? "add " : "update ") + name + " at " + place,
+                        () -> target.register(instance)));
+            }
+        });
+        copies.forEach(
+                (name, copy) -> steps.add(new Step("remove " + name + " at " + place, () -> target.remove(copy))));
+        return steps;
+    }
+
+    @Override
+    public void renew() throws Refused {
+        target.renewCopies();
+    }
+
+    private static Map<String, Entry> byName(List<Entry> entries, boolean copies) {
+        return entries.stream().filter(entry -> entry.isCopy() == copies)
+                .collect(Collectors.toMap(Entry::name, entry -> entry, (first, _) -> first, TreeMap::new));
+    }
+}
