@@ -3347,6 +3347,7 @@ paths:
         - $ref: '#/components/parameters/keyPrefix'
         - {name: all, in: query, description: 'In place of a prefix: all keys', schema: {type: boolean, default: false}}
         - {name: unchangedSince, in: query, description: 'Only if none of the keys was written after this revision', schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/tree'
       responses:
         '200':
           description: They are gone
@@ -3415,6 +3416,7 @@ paths:
         - $ref: '#/components/parameters/keyIfMatch'
         - $ref: '#/components/parameters/ifValue'
         - $ref: '#/components/parameters/keyIfNoneMatch'
+        - $ref: '#/components/parameters/tree'
       requestBody:
         required: true
         description: The value, whatever media type the request names
@@ -3494,6 +3496,7 @@ paths:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/keyIfMatch'
         - $ref: '#/components/parameters/ifValue'
+        - $ref: '#/components/parameters/tree'
       responses:
         '204':
           description: It is gone
@@ -6107,8 +6110,8 @@ components:
     tree:
       name: tree
       in: query
-      description: 'Whose keys; `keys` are those of this API and of etcd v3'
-      schema: {type: string, enum: [keys, etcd-v2], default: keys}
+      description: 'Whose keys; `keys` are those of this API and of etcd v3. The list of trees says which can be written'
+      schema: {type: string, enum: [keys, etcd-v2, consul], default: keys}
     keyRevision:
       name: revision
       in: query
@@ -8156,6 +8159,8 @@ components:
         modRevision: {type: integer, format: int64, description: 'The revision that wrote it last'}
         lease: {type: string}
         ttl: {type: string, format: duration, description: 'What the lease was granted for, or a node of etcd v2 was given; told where the key is read or listed'}
+        flags: {type: string, description: 'The number that a client of Consul has given it, unless 0; told like `ttl`'}
+        session: {type: string, description: 'The session of Consul that has locked it; told like `ttl`'}
     KeyDirectory:
       type: object
       required: [prefix, count, modRevision]

@@ -44,7 +44,7 @@ class KeyDeletionController {
         View view = View.of(ns, query);
         String path = path(view, key);
         rights.require(Role.EDITOR, ns, Kind.KV, Tree.unescaped(path));
-        Tree tree = new Tree(api, ns, Tree.OWN);
+        Tree tree = new Tree(api, ns, view.edited());
         Optional<Preview> preview = key.isEmpty()
                 ? Optional.of(tree.list(tree.below(path, NAMED_KEYS).query("count", true)))
                         .filter(found -> !found.items().isEmpty())
@@ -66,7 +66,7 @@ class KeyDeletionController {
             HttpServletResponse response, RedirectAttributes redirect) {
         View view = View.of(ns, fields);
         String path = path(view, key);
-        Tree tree = new Tree(api, ns, Tree.OWN);
+        Tree tree = new Tree(api, ns, view.edited());
         try {
             if (key.isEmpty()) {
                 Flash.done(redirect, "kv.deleted", tree.deleteBelow(path, seen));
@@ -85,10 +85,10 @@ class KeyDeletionController {
         }
     }
 
-    /** No page deletes a whole tree, or anything of another one. */
+    /** No page deletes a whole tree, or anything of one that only its clients change. */
     private static String path(View view, String key) {
         String path = key.isEmpty() ? view.prefix() : key;
-        if (path.isEmpty() || !view.tree().equals(Tree.OWN)) {
+        if (path.isEmpty() || !view.tree().equals(view.edited())) {
             throw new NoSuchPageException();
         }
         return path;

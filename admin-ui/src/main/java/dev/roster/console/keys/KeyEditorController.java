@@ -44,7 +44,7 @@ class KeyEditorController {
         if (key.isEmpty()) {
             return page(view, KeyForm.of(view.prefix(), new byte[0]), null, model);
         }
-        Tree tree = new Tree(api, ns, copy ? view.tree() : Tree.OWN);
+        Tree tree = new Tree(api, ns, copy ? view.tree() : view.edited());
         KeyEntry present = copy ? null : tree.find(tree.key(key, null)).orElse(null);
         KeyEntry source = copy || revision != null ? api.ask(tree.key(key, revision), KeyEntry.class) : present;
         KeyForm form = KeyForm.of(key, source == null ? new byte[0] : source.bytes()).over(present);
@@ -62,7 +62,7 @@ class KeyEditorController {
         KeyForm form = new KeyForm(fields.getOrDefault("key", ""), fields.getOrDefault("seenKey", ""), seen,
                 fields.getOrDefault("content", ""), spelling, fields.getOrDefault("ttl", "").strip(),
                 fields.containsKey("detach"));
-        Tree tree = new Tree(api, ns, Tree.OWN);
+        Tree tree = new Tree(api, ns, view.edited());
         model.addAttribute("returned", true);
         Optional<String> flaw = form.flaw();
         if (flaw.isPresent()) {

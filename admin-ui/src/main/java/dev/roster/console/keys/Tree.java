@@ -19,6 +19,9 @@ record Tree(Api api, String namespace, String name) {
     /** Roster's own, and that of etcd v3. */
     static final String OWN = "keys";
 
+    /** The other one that can be changed here. */
+    static final String CONSUL = "consul";
+
     /** Of a value, more than a row has room for. */
     private static final int ROW_BYTES = 120;
     private static final int HISTORY_ROWS = 20;
@@ -65,17 +68,20 @@ record Tree(Api api, String namespace, String name) {
     }
 
     KeyWritten put(KeyForm form) {
-        return api.ask(ApiCall.put(KEY, namespace).query("key", form.key()).query("ttl", form.timeToLive())
-                .query("lease", form.keepsLease() ? "keep" : null).replacing(form.replaces()).body(form.value()).once(),
+        return api.ask(
+                ApiCall.put(KEY, namespace).query("tree", name).query("key", form.key()).query("ttl", form.timeToLive())
+                        .query("lease", form.keepsLease() ? "keep" : null).replacing(form.replaces()).body(form.value())
+                        .once(),
                 KeyWritten.class);
     }
 
     void delete(String key, long modRevision) {
-        api.tell(ApiCall.delete(KEY, namespace).query("key", key).replacing(modRevision).once());
+        api.tell(ApiCall.delete(KEY, namespace).query("tree", name).query("key", key).replacing(modRevision).once());
     }
 
     long deleteBelow(String prefix, long unchangedSince) {
-        return api.ask(ApiCall.delete(KEYS, namespace).query("prefix", prefix).query("unchangedSince", unchangedSince)
+        return api.ask(ApiCall.delete(KEYS, namespace).query("tree", name).query("prefix", prefix)
+                .query("unchangedSince", unchangedSince)
                 .once(), KeysDeleted.class).deleted();
     }
 

@@ -41,6 +41,16 @@ record View(String ns, String tree, String prefix, String open, String q, String
         return new Address(top().path() + "/" + name, here().query());
     }
 
+    /** The tree that the editor writes: this one, or else Roster's own, to which keys are copied. */
+    public String edited() {
+        return tree.equals(Tree.CONSUL) ? tree : Tree.OWN;
+    }
+
+    /** Whether the editor can give a key a time to live. */
+    public boolean offersTtl() {
+        return edited().equals(Tree.OWN);
+    }
+
     public boolean leased() {
         return show.equals("leased");
     }
@@ -65,11 +75,12 @@ record View(String ns, String tree, String prefix, String open, String q, String
         return way;
     }
 
-    /** Goes to a place of Roster's own tree from which a key can be seen, and chooses it if {@code chosen}. */
+    /** Goes to a place of the edited tree from which a key can be seen, and chooses it if {@code chosen}. */
     String redirectTo(String key, boolean chosen) {
-        boolean inSight = tree.equals(Tree.OWN) && key.startsWith(prefix) && !key.equals(prefix);
-        Address back = (inSight ? here() : Address.of(ns, "keys"))
+        Address top = tree.equals(edited()) ? top() : Address.of(ns, "keys");
+        boolean inSight = tree.equals(edited()) && key.startsWith(prefix) && !key.equals(prefix);
+        Address back = (inSight ? here() : top)
                 .with("open", Branches.parse(open).opening(key)).with("key", chosen ? key : null);
-        return "redirect:" + (back.toString().length() <= MAX_REDIRECT ? back : Address.of(ns, "keys"));
+        return "redirect:" + (back.toString().length() <= MAX_REDIRECT ? back : top);
     }
 }

@@ -15,9 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param modRevision the revision that wrote it last: its entity tag
  * @param lease the lease with which it is deleted, 16 hexadecimal digits; null if it has none
  * @param ttl what that lease was granted for, or a node of etcd v2 was given; told where the key is read or listed
+ * @param flags the number that a client of Consul has given it, 64 bits without a sign; null for 0; told like {@code ttl}
+ * @param session the session of Consul that has locked it, null if none has; told like {@code ttl}
  */
 public record KeyEntry(String key, @Nullable String value, @Nullable String valueBase64, int size, long version,
-        long createRevision, long modRevision, @Nullable String lease, @Nullable Duration ttl) {
+        long createRevision, long modRevision, @Nullable String lease, @Nullable Duration ttl, @Nullable String flags,
+        @Nullable String session) {
+
+    /** Returns the same with other flags and another session. */
+    public KeyEntry with(@Nullable String otherFlags, @Nullable String otherSession) {
+        return new KeyEntry(key, value, valueBase64, size, version, createRevision, modRevision, lease, ttl, otherFlags,
+                otherSession);
+    }
 
     /** Returns the bytes of the value, as far as they were sent. */
     public byte[] bytes() {

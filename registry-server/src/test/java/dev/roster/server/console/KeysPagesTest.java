@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.kv.KeyEntry;
+import dev.roster.server.protocol.Protocol;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -236,6 +237,30 @@ class KeysPagesTest extends ConsoleTest {
         assertThat(text("#chosen")).contains("Time to live 1 h").doesNotContain("Delete…", "Edit…");
         browser.click("Copy to…");
         assertThat(text("#content")).isEqualTo("old");
+    }
+
+    @Test
+    void editsKeysOfConsulAndKeepsTheirFlags() {
+        String key = namespace + "/orders/data";
+        URI consul = URI.create("http://127.0.0.1:" + port(Protocol.CONSUL) + "/v1/kv/" + key + "?flags=42");
+        browser.open("/console/ns/default/keys?tree=consul");
+        browser.click("New key");
+        press("Create the key", Map.of("key", "/" + key, "content", "a"));
+        assertThat(text("main")).contains("a name before each slash").doesNotContain("Time to live");
+        press("Create the key", Map.of("key", key));
+        send(asAdmin("").uri(consul).PUT(BodyPublishers.ofString("b")));
+
+        press("Save as version 2", Map.of("content", "c"));
+        assertThat(text("#conflict")).contains("written meanwhile");
+        press("Save as version 3", Map.of());
+
+        assertThat(text("#facts")).contains("Flags 42");
+        assertThat(send(asAdmin("").uri(consul)).body()).contains("\"Flags\":42,\"Value\":\"Yw==\"");
+        browser.click("Delete…");
+        press("Delete 1 key", Map.of());
+        assertThat(send(asAdmin("").uri(consul)).statusCode()).isEqualTo(404);
+        open("/keys?tree=consul");
+        assertThat(text("main")).contains("work in another namespace").doesNotContain("New key");
     }
 
     private static String at(String key) {

@@ -16,6 +16,8 @@ import dev.roster.server.kv.KeyBrowser;
 import dev.roster.server.kv.KeyBrowser.History;
 import dev.roster.server.kv.KeyPage;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.entries.Entries;
+import dev.roster.server.kv.entries.Entry;
 import dev.roster.server.kv.nodes.NodeTree;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -51,6 +53,7 @@ import org.springframework.web.bind.annotation.RestController;
 final class KeyReadController {
     private final KeyBrowser browser;
     private final NodeTree nodes;
+    private final Entries entries;
     private final ReadFence fence;
     private final AnswerBudget budget;
     private final HeavyWork work;
@@ -62,9 +65,11 @@ final class KeyReadController {
     @FromQuery
     record GetQuery(@Nullable String key, @Nullable String raw, @Nullable String revision) {}
 
-    KeyReadController(KeyBrowser browser, NodeTree nodes, ReadFence fence, AnswerBudget budget, HeavyWork work) {
+    KeyReadController(KeyBrowser browser, NodeTree nodes, Entries entries, ReadFence fence, AnswerBudget budget,
+            HeavyWork work) {
         this.browser = browser;
         this.nodes = nodes;
+        this.entries = entries;
         this.fence = fence;
         this.budget = budget;
         this.work = work;
@@ -87,7 +92,7 @@ final class KeyReadController {
         ResponseEntity.BodyBuilder answer = ResponseEntity.ok().eTag(KeyConditions.tag(found));
         return raw
                 ? answer.contentType(MediaType.APPLICATION_OCTET_STREAM).body(found.value().toBytes())
-                : answer.body(entry(tree, found, valueBytes));
+                : answer.body(entry(tree, found, at, valueBytes));
     }
 
     @GetMapping("/keys")
@@ -111,7 +116,8 @@ final class KeyReadController {
                 .map(entry -> new KeyDirectory(KeyRecords.text(entry.name()), entry.count(), entry.modified().value()))
                 .toList();
         RevisionHeader.set(response, page.revision().value());
-        return new KeyListing(page.revision().value(), keys.stream().map(key -> entry(tree, key, valueBytes)).toList(),
+        return new KeyListing(page.revision().value(),
+                keys.stream().map(key -> entry(tree, key, page.revision(), valueBytes)).toList(),
                 directories, count, ListingQuery.next(page));
     }
 
@@ -140,8 +146,11 @@ final class KeyReadController {
     KeyTrees trees(Caller caller, @PathVariable String namespace, ReadOptions options, HttpServletResponse response) {
         long revision = await(options, null).value();
         RevisionHeader.set(response, revision);
-        return new KeyTrees(revision, browser.trees(caller, new NamespaceName(namespace)).stream()
-                .map(size -> new KeyTreeSummary(size.kind().label(), size.kind() == Tree.Kind.KEYS, size.keys(),
+        NamespaceName name = new NamespaceName(namespace);
+        List<Tree> writable = List.of(Tree.keys(name), entries.tree());
+        return new KeyTrees(revision, browser.trees(caller, name).stream()
+                .map(size -> new KeyTreeSummary(size.kind().label(), writable.contains(Tree.of(name, size.kind())),
+                        size.keys(),
                         size.leased()))
                 .toList());
     }
@@ -157,7 +166,13 @@ final class KeyReadController {
         return wanted == null ? reached : wanted;
     }
 
-    private KeyEntry entry(Tree tree, KeyValue key, int valueBytes) {
+    private KeyEntry entry(Tree tree, KeyValue key, Revision at, int valueBytes) {
+        if (tree.equals(entries.tree())) {
+            Entry.Attributes attributes = entries.attributesOf(key, at);
+            return KeyRecords.entry(key, valueBytes, null).with(
+                    attributes.flags() == 0 ? null : Long.toUnsignedString(attributes.flags()),
+                    attributes.session().isEmpty() ? null : attributes.session());
+        }
         return KeyRecords.entry(key, valueBytes, browser.ttlOf(key).or(() -> nodes.ttlOf(tree, key)).orElse(null));
     }
 }

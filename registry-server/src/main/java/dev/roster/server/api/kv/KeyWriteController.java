@@ -8,6 +8,7 @@ import dev.roster.server.kv.KeyEdits.Deleted;
 import dev.roster.server.kv.KeyEdits.Written;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.entries.EntryEdits;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -31,6 +32,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +60,16 @@ final class KeyWriteController {
 
     private final KeyEdits edits;
     private final Keys keys;
+    private final EntryEdits entries;
 
     @FromQuery
-    record PutQuery(@Nullable String key, @Nullable String ttl, @Nullable String lease, @Nullable String ifValue) {}
+    record PutQuery(@Nullable String key, @Nullable String ttl, @Nullable String lease, @Nullable String ifValue,
+            @Nullable String tree) {}
 
-    KeyWriteController(KeyEdits edits, Keys keys) {
+    KeyWriteController(KeyEdits edits, Keys keys, EntryEdits entries) {
         this.edits = edits;
         this.keys = keys;
+        this.entries = entries;
     }
 
     @PutMapping(path = "/{*path}", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -74,12 +79,16 @@ final class KeyWriteController {
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
             PutQuery query, HttpServletRequest request) {
-        Tree tree = KeyParameters.tree(namespace);
+        Tree tree = writable(namespace, query.tree());
         Key key = KeyParameters.key(path, query.key());
         audit(tree, "key", key);
         Value value = value(request);
         List<Compare> conditions = compares(caller, tree, key,
                 new KeyConditions(ifMatch, ifNoneMatch, query.ifValue()));
+        if (isConsul(tree)) {
+            refuseLease(query);
+            return answer(entries.put(caller, key, value, conditions));
+        }
         String lease = query.lease();
         if (lease == null) {
             return answer(KeyEdits.await(edits.put(caller, tree, key, value, ttl(query.ttl()), conditions)));
@@ -110,13 +119,15 @@ final class KeyWriteController {
     ResponseEntity<Void> delete(Caller caller, @PathVariable String namespace, @PathVariable String path,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestParam(required = false) @Nullable String key,
-            @RequestParam(required = false) @Nullable String ifValue) {
-        Tree tree = KeyParameters.tree(namespace);
+            @RequestParam(required = false) @Nullable String ifValue,
+            @RequestParam(name = "tree", required = false) @Nullable String kind) {
+        Tree tree = writable(namespace, kind);
         Key named = KeyParameters.key(path, key);
         audit(tree, "key", named);
-        Deleted deleted = KeyEdits.await(
-                edits.delete(caller, tree, named,
-                        compares(caller, tree, named, new KeyConditions(ifMatch, null, ifValue))));
+        List<Compare> conditions = compares(caller, tree, named, new KeyConditions(ifMatch, null, ifValue));
+        Deleted deleted = isConsul(tree)
+                ? entries.delete(caller, named, conditions)
+                : KeyEdits.await(edits.delete(caller, tree, named, conditions));
         if (deleted.previous() == null) {
             throw KeyProblems.noKey(tree, named);
         }
@@ -130,8 +141,9 @@ final class KeyWriteController {
     @Audited("key.delete-prefix")
     KeysDeleted deleteAll(Caller caller, @PathVariable String namespace,
             @RequestParam(required = false) @Nullable String prefix, @RequestParam(defaultValue = "false") boolean all,
-            @RequestParam(required = false) @Nullable String unchangedSince, HttpServletResponse response) {
-        Tree tree = KeyParameters.tree(namespace);
+            @RequestParam(required = false) @Nullable String unchangedSince,
+            @RequestParam(name = "tree", required = false) @Nullable String kind, HttpServletResponse response) {
+        Tree tree = writable(namespace, kind);
         Key start = KeyParameters.prefix(prefix);
         if (all != (start == null)) {
             throw ProblemException.invalidArgument("prefix", prefix, "either a prefix that is not empty, or all=true");
@@ -142,8 +154,10 @@ final class KeyWriteController {
                 ? List.of()
                 : List.of(new Compare(range, Compare.Field.MODIFIED, Compare.Relation.LESS,
                         KeyParameters.number("unchangedSince", unchangedSince) + 1, null));
-        TxnResult result = KeyEdits
-                .await(keys.commit(caller, tree, Txn.when(conditions, new DeleteKeys(range).withoutPrevious())));
+        TxnResult result = isConsul(tree)
+                ? entries.deleteAll(caller, start, conditions)
+                : KeyEdits.await(
+                        keys.commit(caller, tree, Txn.when(conditions, new DeleteKeys(range).withoutPrevious())));
         if (!result.succeeded()) {
             throw new ProblemException(KeyProblems.mismatch(
                     "One of the keys was written after revision " + unchangedSince + "; nothing was deleted",
@@ -154,10 +168,34 @@ final class KeyWriteController {
                 ((OperationResult.KeysDeleted) result.results().getFirst()).count());
     }
 
+    private Tree writable(String namespace, @Nullable String kind) {
+        Tree tree = KeyParameters.tree(namespace, kind);
+        if (tree.kind() != Tree.Kind.KEYS && !isConsul(tree)) {
+            throw ProblemException.invalidArgument("tree", kind, "keys, or " + entries.tree());
+        }
+        return tree;
+    }
+
+    private boolean isConsul(Tree tree) {
+        return tree.equals(entries.tree());
+    }
+
+    private static void refuseLease(PutQuery query) {
+        if (query.ttl() != null) {
+            throw ProblemException.invalidArgument("ttl", query.ttl(), "none in the tree consul");
+        }
+        if (query.lease() != null && !query.lease().equals(KEEP_LEASE)) {
+            throw ProblemException.invalidArgument("lease", query.lease(), "none in the tree consul");
+        }
+    }
+
     /** Has the entry of the audit log name the key, which the path need not. */
     private static void audit(Tree tree, String what, @Nullable Key key) {
-        Map<String, String> target = Map.of("namespace", tree.namespace().value(), what,
-                key == null ? "" : KeyRecords.text(key));
+        Map<String, String> target = new HashMap<>(Map.of("namespace", tree.namespace().value(), what,
+                key == null ? "" : KeyRecords.text(key)));
+        if (tree.kind() != Tree.Kind.KEYS) {
+            target.put("tree", tree.kind().label());
+        }
         AuditContext.current()
                 .ifPresent(act -> AuditContext.begin(act.caller(), act.action(), target, act.requestId()));
     }

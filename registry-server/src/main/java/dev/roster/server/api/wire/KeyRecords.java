@@ -77,7 +77,7 @@ public final class KeyRecords {
         byte[] value = cut(key.value().toBytes(), valueBytes);
         String text = ValueText.of(value);
         return new KeyEntry(text(key.key()), text, text == null ? ValueText.base64(value) : null, key.value().size(),
-                key.version(), key.created().value(), key.modified().value(), lease(key), ttl);
+                key.version(), key.created().value(), key.modified().value(), lease(key), ttl, null, null);
     }
 
     /** Makes the record of a key that was just written. */
