@@ -1,8 +1,7 @@
 package dev.roster.benchmarks.config;
 
+import dev.roster.benchmarks.config.RatioTable.Asked;
 import dev.roster.benchmarks.measure.HttpCalls;
-import dev.roster.benchmarks.measure.Latencies;
-import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WarmUp;
 import dev.roster.benchmarks.measure.WorkDirectory;
@@ -10,14 +9,9 @@ import dev.roster.test.RosterProcess;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,23 +35,13 @@ public final class BesideConfigServer {
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(60);
     private static final String NAMESPACE = "/api/v1/namespaces/default/";
 
-    private final PrintStream out;
-    private final long nanos;
-    private final int rounds;
+    private final RatioTable table;
     private final int applications;
 
     private BesideConfigServer(PrintStream out, long seconds, int rounds, int applications) {
-        this.out = out;
-        this.nanos = TimeUnit.SECONDS.toNanos(seconds);
-        this.rounds = rounds;
+        this.table = new RatioTable(out, seconds, rounds, applications);
         this.applications = applications;
     }
-
-    /** One measurement. */
-    private record Measured(Latencies latencies, double processorMicros) {}
-
-    /** A server that is asked for one thing. */
-    private record Asked(ProcessHandle server, IntFunction<CompletableFuture<?>> call) {}
 
     /** Runs the benchmark and prints a table. */
     public static void main(String[] args) throws Exception {
@@ -82,12 +66,7 @@ public final class BesideConfigServer {
             documents.publishTo(our);
             ProcessHandle server = ProcessHandle.of(process.pid()).orElseThrow();
             Asked environment = new Asked(rival.process(), i -> their.send(their.request(rivalPath(i))));
-            out.printf(Locale.ROOT, "%,d applications, median of %d × %d s%n%n", applications, rounds,
-                    TimeUnit.NANOSECONDS.toSeconds(nanos));
-            out.println(
-                    "| Operation | Clients | Config server /s | Roster /s | Ratio | Config server p99 | Roster p99 |"
-                            + " Config server processor | Roster processor | Ratio |");
-            out.println("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+            table.printHeading();
             compare("effective configuration", environment, new Asked(server, i -> our.send(our.request(
                     NAMESPACE + "effective-config?application=" + Applications.name(i) + "&profiles="
                             + Applications.PROFILE))));
@@ -121,40 +100,6 @@ public final class BesideConfigServer {
             WarmUp.until(LEAST_WARM_UP, LONGEST_WARM_UP, () -> WaitingClients.measure(WARM_UP_CLIENTS, applications,
                     WarmUp.WINDOW.toNanos(), asked.call()));
         }
-        for (int clients : CLIENTS) {
-            List<List<Measured>> measured = all.stream().<List<Measured>>map(_ -> new ArrayList<>()).toList();
-            for (int round = 0; round < rounds; round++) {
-                for (int i = 0; i < all.size(); i++) {
-                    measured.get(i).add(measure(all.get(i), clients));
-                }
-            }
-            print(operation, clients, measured.stream().map(BesideConfigServer::median).toList());
-        }
-    }
-
-    private Measured measure(Asked asked, int clients) throws InterruptedException {
-        ProcessorUse use = ProcessorUse.of(asked.server());
-        Latencies latencies = WaitingClients.measure(clients, applications, nanos, asked.call());
-        return new Measured(latencies, use.seconds() * 1e6 / latencies.count());
-    }
-
-    private static Measured median(List<Measured> measured) {
-        return measured.stream().sorted(Comparator.comparingDouble(one -> one.latencies().perSecond()))
-                .skip(measured.size() / 2).findFirst().orElseThrow();
-    }
-
-    private void print(String operation, int clients, List<Measured> medians) {
-        Measured our = medians.getLast();
-        if (medians.size() == 1) {
-            out.printf(Locale.ROOT, "| %s | %d | | %,.0f | | | %.2f ms | | %,.0f µs | |%n", operation, clients,
-                    our.latencies().perSecond(), our.latencies().millis(0.99), our.processorMicros());
-            return;
-        }
-        Measured their = medians.getFirst();
-        out.printf(Locale.ROOT, "| %s | %d | %,.0f | %,.0f | %.2f | %.2f ms | %.2f ms | %,.0f µs | %,.0f µs | %.3f |%n",
-                operation, clients, their.latencies().perSecond(), our.latencies().perSecond(),
-                our.latencies().perSecond() / their.latencies().perSecond(), their.latencies().millis(0.99),
-                our.latencies().millis(0.99), their.processorMicros(), our.processorMicros(),
-                our.processorMicros() / their.processorMicros());
+        table.compare(operation, all, CLIENTS);
     }
 }
