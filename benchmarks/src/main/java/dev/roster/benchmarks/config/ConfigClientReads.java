@@ -66,7 +66,8 @@ public final class ConfigClientReads {
             documents.publishTo(api);
             for (HttpCalls http : List.of(their, our)) {
                 WaitingClients.measure(CLIENTS, applications, warmUp.toNanos(),
-                        i -> READS.get(i % READS.size()).send(http, i));
+                        i -> CompletableFuture.allOf(
+                                READS.stream().map(read -> read.send(http, i)).toArray(CompletableFuture<?>[]::new)));
             }
             ProcessHandle server = ProcessHandle.of(process.pid()).orElseThrow();
             table.printHeading();
