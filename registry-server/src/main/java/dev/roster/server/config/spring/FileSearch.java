@@ -1,15 +1,20 @@
 package dev.roster.server.config.spring;
 
+import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.spring.BootRun.FailedException;
 import dev.roster.server.config.spring.DocumentSource.Budget;
 import dev.roster.server.config.spring.FileResolver.File;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
@@ -21,21 +26,27 @@ import org.springframework.util.StringUtils;
 
 /**
  * Has Spring Boot search folders for the files of an application, as Spring Cloud Config server does. So Boot decides on the order,
- * on profile groups, on conditions of documents and on imports. For one thread, and one search.
+ * on profile groups, on conditions of documents and on imports. That takes milliseconds, so Boot is not asked about files that
+ * have nothing but plain names of profiles as conditions. For one thread, and one search.
  */
 public final class FileSearch {
 
     /** Most paths that are tried: folders, names, profiles and extensions multiply. */
     private static final int MAX_TRIED = 50_000;
 
+    private static final String ON_PROFILE = "spring.config.activate.on-profile";
+    private static final Pattern PLAIN_PROFILE = Pattern.compile("[A-Za-z0-9._-]+");
+
     private final Tree tree;
     private final List<String> folders;
     private final List<String> names;
     private final List<String> profiles;
     private final Map<String, File> found = new HashMap<>();
+    private final Map<File, List<Taken>> read = new HashMap<>();
     private final List<Taken> loaded = new ArrayList<>();
     private final Budget budget = BootRun.budget(SpringStart.MAX_DOCUMENTS);
     private int tried;
+    private int documents;
 
     /** The files that are searched. What it throws ends the search and reaches its caller. */
     public interface Tree {
@@ -102,18 +113,26 @@ public final class FileSearch {
 
     /** Returns the documents that count, the strongest first. */
     public List<Taken> run() throws UnusableFilesException {
+        try {
+            List<Taken> all = inOrder();
+            return all.stream().map(Taken::document).allMatch(FileSearch::isPlain)
+                    ? all.stream().filter(this::counts).toList()
+                    : askBoot();
+        } catch (FailedException e) {
+            throw unusable(e.reason());
+        } catch (TreeException | IllegalArgumentException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Returns what Boot takes. */
+    List<Taken> askBoot() throws FailedException {
+        tried = 0;
         DefaultBootstrapContext context = new DefaultBootstrapContext();
         context.register(FileSearch.class, InstanceSupplier.of(this));
         Map<String, Object> start = Map.of("spring.config.location", "files:", "spring.config.on-not-found", "ignore",
                 "spring.profiles.active", String.join(",", profiles));
-        try {
-            return BootRun.start(start, context, profiles).stream().map(loaded::get).toList();
-        } catch (FailedException e) {
-            if (e.reason() instanceof TreeException carried && carried.getCause() instanceof RuntimeException thrown) {
-                throw thrown;
-            }
-            throw new UnusableFilesException(NestedExceptionUtils.getMostSpecificCause(e));
-        }
+        return BootRun.start(start, context, profiles).stream().map(loaded::get).toList();
     }
 
     /** Returns the files in all folders whose names end with a suffix, such as {@code -prod}. */
@@ -136,18 +155,53 @@ public final class FileSearch {
 
     /** A client that has no profile yet activates those of the files itself, and asks again. */
     ConfigData load(File file) {
-        List<SpringDocument> documents = ask(() -> tree.load(file.path()));
-        if (loaded.size() + documents.size() > SpringStart.MAX_DOCUMENTS) {
-            throw new IllegalArgumentException("they have more than " + SpringStart.MAX_DOCUMENTS + " documents");
-        }
         List<DocumentSource> sources = new ArrayList<>();
-        for (SpringDocument document : documents) {
-            loaded.add(new Taken(file.path(), sources.size(), documents.size() == 1, document));
-            sources.add(new DocumentSource(loaded.size() - 1, document, budget));
+        for (Taken taken : documentsOf(file)) {
+            sources.add(new DocumentSource(loaded.size(), taken.document(), budget));
+            loaded.add(taken);
         }
         return profiles.getFirst().equalsIgnoreCase("default")
                 ? new ConfigData(sources, Option.IGNORE_PROFILES)
                 : new ConfigData(sources);
+    }
+
+    /** Returns all documents in Boot's order, the strongest first. A file that is found without a profile too has that place. */
+    private List<Taken> inOrder() {
+        Set<File> general = new LinkedHashSet<>(searched("").toList().reversed());
+        List<File> specific = profiles.stream().distinct().flatMap(profile -> searched("-" + profile))
+                .filter(file -> !general.contains(file)).toList();
+        return Stream.concat(specific.reversed().stream().distinct(), general.stream())
+                .flatMap(file -> documentsOf(file).reversed().stream()).toList();
+    }
+
+    private static boolean isPlain(SpringDocument document) {
+        return document.telling().stream().allMatch(name -> name.startsWith("spring.main.")
+                || (name.equals(ON_PROFILE) && PLAIN_PROFILE.matcher(document.property(name).value()).matches()));
+    }
+
+    private boolean counts(Taken plain) {
+        DocumentProperty condition = plain.document().properties().get(ON_PROFILE);
+        return condition == null || profiles.contains(condition.value());
+    }
+
+    private List<Taken> documentsOf(File file) {
+        return read.computeIfAbsent(file, _ -> {
+            List<SpringDocument> own = ask(() -> tree.load(file.path()));
+            documents += own.size();
+            if (documents > SpringStart.MAX_DOCUMENTS) {
+                throw new IllegalArgumentException("they have more than " + SpringStart.MAX_DOCUMENTS + " documents");
+            }
+            return IntStream.range(0, own.size()).mapToObj(i -> new Taken(file.path(), i, own.size() == 1, own.get(i)))
+                    .toList();
+        });
+    }
+
+    /** What the tree has thrown is thrown on. */
+    private static UnusableFilesException unusable(Throwable reason) {
+        if (reason instanceof TreeException && reason.getCause() instanceof RuntimeException thrown) {
+            throw thrown;
+        }
+        return new UnusableFilesException(NestedExceptionUtils.getMostSpecificCause(reason));
     }
 
     private Stream<File> inFolder(String folder, String suffix) {
