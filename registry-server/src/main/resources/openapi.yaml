@@ -2597,6 +2597,10 @@ paths:
           in: query
           description: The other namespace, by default the same
           schema: {type: string}
+        - name: order
+          in: query
+          description: Whose rules the first side follows. With config-server, the answer is what changes when the application moves to the starter
+          schema: {type: string, enum: [starter, config-server], default: starter}
         - name: toProfiles
           in: query
           description: The other profiles, by default the same

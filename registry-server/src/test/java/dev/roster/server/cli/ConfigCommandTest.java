@@ -119,6 +119,37 @@ class ConfigCommandTest extends ServerTest {
     }
 
     @Test
+    void namesThePropertiesForWhichTheOrderMatters() throws IOException {
+        assertThat(run("command-order", "order")).isEqualTo(1);
+        assertThat(said()).contains("no item with properties");
+        Files.writeString(folder.resolve("application-prod.yml"),
+                "pool-size: 50\nsame: 1\nsettled: 1\npassword: '{secret}hunter2'\n");
+        Files.writeString(folder.resolve("orders.yml"), "poolSize: 5\nsame: 1\nsettled: 2\npassword: none\n");
+        Files.writeString(folder.resolve("orders-prod.yml"), "settled: 3\n");
+        Files.writeString(folder.resolve("orders-api.yml"), "other: 1\n");
+        assertThat(run("command-order", "import", folder.toString())).as(said()).isZero();
+
+        assertThat(run("command-order", "order")).as(said()).isZero();
+
+        assertThat(said()).isEqualTo("""
+                orders with prod
+                  password
+                    Config server: "{cipher}***" from application-prod:4
+                    starter:       "none" from orders:4
+                  pool-size
+                    Config server: "50" from application-prod:1
+                    starter:       "5" from orders:1
+                Differences: 2. Applications: 2. Profiles: default; prod.
+                """);
+        assertThat(run("command-order", "order", "orders", "--profiles=dev,eu")).isZero();
+        assertThat(said()).startsWith("Differences: 0. Applications: 1.");
+        assertThat(problem(send(
+                asAdmin("/api/v1/namespaces/command-order/effective-config/comparison?application=orders&order=mine")))
+                .detail())
+                .contains("starter or config-server");
+    }
+
+    @Test
     void keepsTheFoldersOfAFolder() throws IOException {
         Path tree = folder.resolve("tree");
         Files.writeString(Files.createDirectories(tree.resolve("orders")).resolve("application.yml"), "a: 1\n");

@@ -96,6 +96,7 @@ final class EffectiveController {
             @RequestParam(required = false) @Nullable String toInstance,
             @RequestParam(required = false) @Nullable String toAddress,
             @RequestParam(name = "toLabel", required = false) @Nullable List<String> toLabels,
+            @RequestParam(defaultValue = "starter") String order,
             @RequestParam(required = false) @Nullable String secrets, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         Target from = new Target(new NamespaceName(namespace), application, profiles(profiles),
@@ -104,7 +105,11 @@ final class EffectiveController {
                 toProfiles == null ? from.profiles() : profiles(toProfiles),
                 ClientParameters.read("to", toInstance, toAddress, toLabels));
         fence.await(options.linearizable(), options.minRevision());
-        return answer(configs.compare(caller, from, to, wanted), wanted);
+        return answer(switch (order) {
+            case "starter" -> configs.compare(caller, from, to, wanted);
+            case "config-server" -> configs.compareClients(caller, from, to, wanted);
+            default -> throw ProblemException.invalidArgument("order", order, "starter or config-server");
+        }, wanted);
     }
 
     @GetMapping("/configs/{item}/comparison")

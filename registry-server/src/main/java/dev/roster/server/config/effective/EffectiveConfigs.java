@@ -19,6 +19,8 @@ import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.gray.GrayView;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.spring.FileSearch.Taken;
+import dev.roster.server.config.spring.SpringDocument;
 import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.config.spring.SpringName;
 import dev.roster.server.config.spring.SpringStart;
@@ -111,9 +113,20 @@ public final class EffectiveConfigs {
         requireAll(caller, to);
         ReadView view = store.view();
         EffectiveConfig left = resolve(view, from, "", form(caller, from.namespace(), wanted));
-        EffectiveConfig right = resolve(view, to, "", form(caller, to.namespace(), wanted));
-        return Comparison.of(view.revision().value(), chosen(left, left), chosen(right, left),
-                left.complete() && right.complete());
+        return between(left, resolve(view, to, "", form(caller, to.namespace(), wanted)));
+    }
+
+    /**
+     * Returns how what an application has with the client of Spring Cloud Config differs from what one has with the starter.
+     *
+     * @param from has that client, so no gray release reaches it
+     * @param wanted how secrets are asked for, as above
+     */
+    public Comparison compareClients(Caller caller, Target from, Target to, @Nullable SecretForm wanted) {
+        requireAll(caller, to);
+        ReadView view = store.view();
+        EffectiveConfig left = resolveAsConfigServer(view, caller, from, form(caller, from.namespace(), wanted));
+        return between(left, resolve(view, to, "", form(caller, to.namespace(), wanted)));
     }
 
     /**
@@ -207,6 +220,27 @@ public final class EffectiveConfigs {
             }
         }
         return reading.resolve(store.revision().value(), sources, target.profiles(), prefix);
+    }
+
+    private EffectiveConfig resolveAsConfigServer(ReadView view, Caller caller, Target target, SecretForm form) {
+        ConfigFiles files = new ConfigFiles(view, target.namespace(), caller, documents);
+        EnvironmentQuery query = new EnvironmentQuery(List.of(target.application()), target.acceptedProfiles(),
+                List.of(""));
+        Map<String, SpringDocuments> read = new HashMap<>();
+        List<SpringDocument> active = new ArrayList<>();
+        List<Release> from = new ArrayList<>();
+        for (Taken taken : files.search(query, "").reversed()) {
+            Release release = files.release(taken.path());
+            active.add(read.computeIfAbsent(taken.path(), _ -> documents.read(shown(release, form))).documents()
+                    .get(taken.number()));
+            from.add(release);
+        }
+        return new EffectiveReading().merge(view.revision().value(), List.of(), active, from, "");
+    }
+
+    private static Comparison between(EffectiveConfig left, EffectiveConfig right) {
+        return Comparison.of(left.revision(), chosen(left, left), chosen(right, left),
+                left.complete() && right.complete());
     }
 
     /** Returns what an application has, by the names that the other one has for the same properties. */

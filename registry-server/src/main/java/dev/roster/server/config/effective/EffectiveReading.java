@@ -51,9 +51,19 @@ final class EffectiveReading {
      * @param prefix what names of properties must begin with, possibly empty
      */
     EffectiveConfig resolve(long revision, List<EffectiveConfig.Source> sources, List<String> profiles, String prefix) {
-        String wanted = SpringName.beginning(prefix);
         List<Release> from = new ArrayList<>();
         List<SpringDocument> active = active(profiles, from);
+        return merge(revision, sources, active, from, prefix);
+    }
+
+    /**
+     * Decides which values win among documents that count, later ones over earlier ones.
+     *
+     * @param from the item of each document
+     */
+    EffectiveConfig merge(long revision, List<EffectiveConfig.Source> sources, List<SpringDocument> active,
+            List<Release> from, String prefix) {
+        String wanted = SpringName.beginning(prefix);
         SpringLists lists = new SpringLists(active);
         Map<String, Deque<Named>> values = new HashMap<>();
         Map<String, List<Named>> hidden = new TreeMap<>();

@@ -55,13 +55,17 @@ public record Target(NamespaceName namespace, String application, List<String> p
         profiles = List.copyOf(new LinkedHashSet<>(profiles));
     }
 
-    /** Returns the items that the application takes, the later of which win. Without an active profile there is one all the same. */
+    /** Returns the profiles that count. Without an active profile there is one all the same. */
+    List<String> acceptedProfiles() {
+        return profiles.isEmpty() ? List.of(DEFAULT_PROFILE) : profiles;
+    }
+
+    /** Returns the items that the application takes, the later of which win. */
     List<ItemName> items() {
         LinkedHashSet<String> names = new LinkedHashSet<>();
-        List<String> accepted = profiles.isEmpty() ? List.of(DEFAULT_PROFILE) : profiles;
         for (String base : List.of(SHARED, application)) {
             names.add(base);
-            accepted.forEach(profile -> names.add(base + "-" + profile));
+            acceptedProfiles().forEach(profile -> names.add(base + "-" + profile));
         }
         List<ItemName> items = new ArrayList<>();
         names.forEach(name -> items.add(new ItemName(name)));

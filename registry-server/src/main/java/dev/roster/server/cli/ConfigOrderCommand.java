@@ -1,0 +1,131 @@
+package dev.roster.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.roster.api.Page;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigDifference;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigSummary;
+import dev.roster.api.config.PropertyOrigin;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Names the properties that change when applications move from the client of Spring Cloud Config to the starter. */
+@Command(name = "order", description = "Names the properties that differ between Config server's order and the starter's.", footer = "%nExample: bin/roster config order orders --profiles=prod,eu")
+final class ConfigOrderCommand implements Callable<String> {
+
+    private static final JsonMapper JSON = JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+            .build();
+    private static final Set<ConfigFormat> WITH_PROPERTIES = Set.of(ConfigFormat.YAML, ConfigFormat.PROPERTIES,
+            ConfigFormat.JSON);
+    private static final String SHARED = "application";
+
+    private final ConfigCommand config;
+
+    @Parameters(paramLabel = "APPLICATION", arity = "0..*", description = "All that the names of the items suggest, if none is given.")
+    private List<String> applications = new ArrayList<>();
+
+    @Option(names = "--profiles", paramLabel = "A,B", description = "Active together; if not said, each that has an item application-PROFILE, in turn.")
+    private @Nullable String profiles;
+
+    ConfigOrderCommand(ConfigCommand config) {
+        this.config = config;
+    }
+
+    @Override
+    public String call() throws IOException, OperatorCommand.Refused {
+        List<String> items = items();
+        if (items.isEmpty()) {
+            throw new OperatorCommand.Refused(
+                    "The namespace has no item with properties. Name another with --namespace=….");
+        }
+        List<String> shared = Stream.concat(Stream.of("default"),
+                items.stream().filter(item -> item.startsWith(SHARED + "-"))
+                        .map(item -> item.substring(SHARED.length() + 1)))
+                .distinct().toList();
+        List<String> turns = profiles == null ? shared : List.of(profiles);
+        List<String> names = applications.isEmpty() ? applicationsOf(items, shared) : applications;
+        StringBuilder report = new StringBuilder();
+        int differences = 0;
+        for (String application : names) {
+            for (String active : turns) {
+                ConfigComparison comparison = compare(application, active);
+                differences += comparison.differences().size();
+                report.append(describe(application + " with " + active, comparison));
+            }
+        }
+        return report + "Differences: %s. Applications: %s. Profiles: %s.".formatted(differences, names.size(),
+                String.join("; ", turns));
+    }
+
+    private List<String> items() throws IOException, OperatorCommand.Refused {
+        List<String> items = new ArrayList<>();
+        String cursor = null;
+        do {
+            try (InputStream body = config.server.get(
+                    config.path() + "/configs?limit=1000" + (cursor == null ? "" : "&cursor=" + encoded(cursor)))) {
+                Page<ConfigSummary> page = JSON.readValue(body, new TypeReference<Page<ConfigSummary>>() {});
+                page.items().stream().filter(item -> WITH_PROPERTIES.contains(item.format()))
+                        .forEach(item -> items.add(item.name()));
+                cursor = page.nextCursor();
+            }
+        } while (cursor != null);
+        return items;
+    }
+
+    /** Only a profile that is known tells {@code orders-prod} from {@code orders-api}. */
+    private List<String> applicationsOf(List<String> items, List<String> shared) {
+        String known = Stream
+                .concat(shared.stream(), Stream.ofNullable(profiles).flatMap(list -> Stream.of(list.split(","))))
+                .map(Pattern::quote).collect(Collectors.joining("|"));
+        Pattern suffix = Pattern.compile("-(" + known + ")$");
+        return items.stream().map(item -> suffix.matcher(item).replaceFirst("")).filter(name -> !name.equals(SHARED))
+                .distinct().toList();
+    }
+
+    private ConfigComparison compare(String application, String active) throws IOException, OperatorCommand.Refused {
+        try (InputStream body = config.server
+                .get(config.path() + "/effective-config/comparison?order=config-server&secrets=masked&application="
+                        + encoded(application) + "&profiles=" + encoded(active))) {
+            return JSON.readValue(body, ConfigComparison.class);
+        }
+    }
+
+    private static String describe(String heading, ConfigComparison comparison) {
+        StringBuilder text = new StringBuilder();
+        for (ConfigDifference difference : comparison.differences()) {
+            text.append("  %s%n    Config server: %s%n    starter:       %s%n".formatted(difference.name(),
+                    describe(difference.from()), describe(difference.to())));
+        }
+        if (!comparison.complete()) {
+            text.append("  There are too many properties to compare them all.\n");
+        }
+        return text.isEmpty() ? "" : heading + "\n" + text;
+    }
+
+    private static String describe(@Nullable PropertyOrigin origin) {
+        return origin == null
+                ? "not set"
+                : JSON.writeValueAsString(origin.value()) + " from " + origin.item() + ":" + origin.line();
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+}
