@@ -75,6 +75,7 @@
         <helm-java.version>0.0.21</helm-java.version>
         <jacoco.version>0.8.16</jacoco.version>
         <jetcd.version>0.8.7</jetcd.version>
+        <jgit.version>7.8.1.202611041320-r</jgit.version>
         <jmh.version>1.37</jmh.version>
         <jsoup.version>1.24.1</jsoup.version>
         <kryo.version>4.0.2</kryo.version>
@@ -84,12 +85,15 @@
         <nimbus-jose.version>10.9.1</nimbus-jose.version>
         <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <pcollections.version>5.0.0</pcollections.version>
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
         <!-- Not newer than the protobuf-java that Boot manages. -->
         <protoc.version>4.36.2</protoc.version>
+        <re2j.version>1.8</re2j.version>
         <spring-core-test.version>7.0.11</spring-core-test.version>
         <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
+        <sshd.version>2.20.1</sshd.version>
 
         <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
         <exec-plugin.version>3.6.2</exec-plugin.version>
@@ -306,11 +310,25 @@
                 <version>${classgraph.version}</version>
             </dependency>
 
+            <!-- Regular expressions of callers, matched in linear time -->
+            <dependency>
+                <groupId>com.google.re2j</groupId>
+                <artifactId>re2j</artifactId>
+                <version>${re2j.version}</version>
+            </dependency>
+
             <!-- Messages of DNS -->
             <dependency>
                 <groupId>dnsjava</groupId>
                 <artifactId>dnsjava</artifactId>
                 <version>${dnsjava.version}</version>
+            </dependency>
+
+            <!-- Snapshots of the registry's index, which share what has not changed -->
+            <dependency>
+                <groupId>org.pcollections</groupId>
+                <artifactId>pcollections</artifactId>
+                <version>${pcollections.version}</version>
             </dependency>
 
             <!-- The commands of the server's jar -->
@@ -335,6 +353,56 @@
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcutil-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
+            </dependency>
+
+            <!-- Namespaces that follow Git (docs/internals/decisions/0025-git.md). sshd-osgi holds sshd-core and sshd-common. -->
+            <dependency>
+                <groupId>org.eclipse.jgit</groupId>
+                <artifactId>org.eclipse.jgit</artifactId>
+                <version>${jgit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.eclipse.jgit</groupId>
+                <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
+                <version>${jgit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.sshd</groupId>
+                <artifactId>sshd-osgi</artifactId>
+                <version>${sshd.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.slf4j</groupId>
+                        <artifactId>jcl-over-slf4j</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.apache.sshd</groupId>
+                        <artifactId>sshd-core</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.apache.sshd</groupId>
+                        <artifactId>sshd-common</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.sshd</groupId>
+                <artifactId>sshd-sftp</artifactId>
+                <version>${sshd.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.slf4j</groupId>
+                        <artifactId>jcl-over-slf4j</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.apache.sshd</groupId>
+                        <artifactId>sshd-core</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.apache.sshd</groupId>
+                        <artifactId>sshd-common</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
 
             <!-- Tokens of identity providers: the versions that Spring Security has -->
