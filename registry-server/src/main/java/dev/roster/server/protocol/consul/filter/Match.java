@@ -160,7 +160,8 @@ record Match(List<String> selector, Operator operator, boolean negated, String o
             expansion *= Math.max(1, Integer.parseInt(count.group(1)));
         }
         try {
-            Pattern pattern = expansion > MAX_EXPANSION ? null : Pattern.compile(operand);
+            boolean large = operand.length() > MAX_PROGRAM_SIZE || expansion > MAX_EXPANSION;
+            Pattern pattern = large ? null : Pattern.compile(operand);
             if (pattern == null || pattern.programSize() > MAX_PROGRAM_SIZE) {
                 throw refused("a shorter regular expression, or one with lower counts");
             }
