@@ -21,6 +21,7 @@ import dev.roster.server.security.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -152,17 +153,25 @@ final class AgentWrites {
     }
 
     private void report(Caller caller, String id, CheckStatus status, String output) {
-        String alias = DeclaredService.checkAlias(id);
-        RegisteredInstance instance = agents.latest(registrar.current(caller), caller, alias).or(() -> {
-            RegistrySnapshot fresh = registrar.forChange(caller);
-            return agents.latest(fresh, caller, alias).or(() -> Agents.registeredElsewhere(fresh, caller, alias));
-        }).orElseThrow(() -> unknown(caller, "check", id));
+        RegisteredInstance instance = reporter(caller, id).orElseThrow(() -> unknown(caller, "check", id));
         CheckId check = ForeignNames.check(id);
         if (instance.registration().checks().stream()
                 .noneMatch(other -> other.id().equals(check) && other.method() instanceof CheckMethod.Report)) {
             throw new ConsulError(500, "CheckID \"" + id + "\" does not have associated TTL");
         }
         health.report(caller, instance.key(), check, status, Wire.cut(output));
+    }
+
+    /** The leader is asked only if this member does not know the check. */
+    private Optional<RegisteredInstance> reporter(Caller caller, String checkId) {
+        String alias = DeclaredService.checkAlias(checkId);
+        RegistrySnapshot seen = registrar.current(caller);
+        return agents.latest(seen, caller, DeclaredService.reportAlias(checkId, caller.address()))
+                .or(() -> agents.latest(seen, caller, alias)).or(() -> {
+                    RegistrySnapshot fresh = registrar.forChange(caller);
+                    return agents.latest(fresh, caller, alias)
+                            .or(() -> Agents.registeredElsewhere(fresh, caller, alias));
+                });
     }
 
     private RegisteredInstance service(Caller caller, String id) {

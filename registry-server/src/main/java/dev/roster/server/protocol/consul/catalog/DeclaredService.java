@@ -72,6 +72,11 @@ record DeclaredService(Declared declared, double weight, Map<String, String> det
         return "check:" + id;
     }
 
+    /** By this a report finds its check without a look at the thousands of siblings that may have the same id. */
+    static String reportAlias(String id, String agent) {
+        return "ttl-check:" + id + " from " + agent;
+    }
+
     static String agentAlias(String address) {
         return "agent:" + address;
     }
@@ -164,8 +169,11 @@ record DeclaredService(Declared declared, double weight, Map<String, String> det
         aliases.add(details.containsKey(ConsulTraits.NODE)
                 ? ConsulTraits.nodeAlias(node())
                 : agentAlias(ForeignNames.host(declared.host())));
-        if (details.containsKey(AGENT)) {
-            aliases.add(agentAlias(details.get(AGENT)));
+        String agent = details.get(AGENT);
+        if (agent != null) {
+            aliases.add(agentAlias(agent));
+            checks.stream().filter(check -> check.type().equals("ttl"))
+                    .forEach(check -> aliases.add(reportAlias(check.id(), agent)));
         }
         if (details.containsKey(FILE)) {
             aliases.add(FILE);

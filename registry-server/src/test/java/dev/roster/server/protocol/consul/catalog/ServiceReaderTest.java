@@ -96,7 +96,8 @@ class ServiceReaderTest {
         Origin origin = Objects.requireNonNull(service.registration().origin());
 
         assertThat(service.key(new NamespaceName("shop"))).hasToString("shop/web/w:db");
-        assertThat(origin.aliases()).containsOnly("id:w", "check:service:w", "check:disk", "node:db", "agent:a",
+        assertThat(origin.aliases()).containsOnly("id:w", "check:service:w", "check:disk", "ttl-check:service:w from a",
+                "node:db", "agent:a",
                 "file");
         assertThat(new TreeMap<>(origin.details())).hasToString("""
                 {agent=a, check.1.id=service:w, check.1.name=n, check.1.notes=o, check.1.type=ttl, check.2.id=disk, \
