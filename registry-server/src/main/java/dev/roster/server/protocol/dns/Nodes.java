@@ -22,12 +22,15 @@ final class Nodes {
                 .filter(instance -> ConsulTraits.node(instance).equalsIgnoreCase(name)).findFirst();
     }
 
-    /** Returns the name of a node that has an address, and an instance at the same. */
-    static Optional<String> at(RegistrySnapshot registry, InetAddress address) {
+    /** Returns the labels of a name that leads to the address of an instance: that of its node, else that of its service. */
+    static Optional<String> nameFor(RegistrySnapshot registry, InetAddress address) {
         Optional<Host> wanted = Optional.of(new Host.Numeric(address));
         return Stream.of(address.getHostAddress(), NetUtil.toAddressString(address)).distinct()
                 .flatMap(host -> registry.onHost(host).stream())
-                .filter(instance -> hostOf(instance).equals(wanted)).map(ConsulTraits::node).findFirst();
+                .findFirst()
+                .map(instance -> hostOf(instance).equals(wanted)
+                        ? ConsulTraits.node(instance) + ".node"
+                        : instance.key().service().name() + ".service");
     }
 
     /** Returns where the node of an instance is. */

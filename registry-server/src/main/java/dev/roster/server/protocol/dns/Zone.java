@@ -81,9 +81,9 @@ public final class Zone {
 
     private Optional<Answer> reverse(Name name) {
         try {
-            return Nodes.at(snapshots.get(), ReverseMap.fromName(name))
-                    .flatMap(node -> Host.name(node + ".node." + rules.datacenter(), domains.getFirst()))
-                    .map(node -> Answer.of(List.of(new PTRRecord(name, DClass.IN, rules.ttl().toSeconds(), node)),
+            return Nodes.nameFor(snapshots.get(), ReverseMap.fromName(name))
+                    .flatMap(labels -> Host.name(labels + "." + rules.datacenter(), domains.getFirst()))
+                    .map(target -> Answer.of(List.of(new PTRRecord(name, DClass.IN, rules.ttl().toSeconds(), target)),
                             List.of()));
         } catch (UnknownHostException e) {
             return Optional.empty();

@@ -79,11 +79,11 @@ final class DnsFixture implements AutoCloseable {
         register(service, host, 80, InstanceStatus.UP, 1, tags);
     }
 
-    void registerByEureka(String service, String host, String address) {
+    void registerBy(String protocol, String service, String host, Map<String, String> details) {
         Declared declared = new Declared(service, host, host, 80, List.of(), Map.of());
         catalog.register(APPLICATION, declared.key(NamespaceName.DEFAULT),
                 new Registration(declared.endpoint(false, Map.of()), null, InstanceStatus.UP, Traits.NONE, List.of(),
-                        declared.origin("eureka", Map.of("ipAddr", address), Set.of())));
+                        declared.origin(protocol, details, Set.of())));
     }
 
     static Message query(String name, int type) {

@@ -2,10 +2,12 @@ package dev.roster.server.protocol.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.InstanceStatus;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,10 +118,18 @@ class ZoneTest {
 
     @Test
     void prefersTheAddressThatAClientOfEurekaHasTold() throws IOException {
-        dns.registerByEureka("orders", "pod-7", "10.0.2.7");
+        dns.registerBy("eureka", "orders", "pod-7", Map.of("ipAddr", "10.0.2.7"));
 
         assertThat(DnsFixture.answers(dns.ask("orders.service.consul", Type.A))).containsExactly("10.0.2.7");
         assertThat(DnsFixture.answers(dns.ask("pod-7.node.consul", Type.A))).containsExactly("10.0.2.7");
+    }
+
+    @Test
+    void namesTheServiceAtAnAddressThatIsNotItsNodes() throws IOException {
+        dns.registerBy("consul", "orders", "10.0.2.7", Map.of(ConsulTraits.NODE_ADDRESS, "10.0.2.1"));
+
+        assertThat(DnsFixture.answers(dns.ask("7.2.0.10.in-addr.arpa", Type.PTR)))
+                .containsExactly("orders.service.dc1.consul.");
     }
 
     @Test
