@@ -189,7 +189,8 @@ public final class KeyRotation {
         if (state.finishedAt() != null) {
             return false;
         }
-        if (state.kind() == kinds.size()) {
+        // Kinds without records are not begun, so older members never find the number of one that they do not know.
+        if (kinds.stream().skip(state.kind()).allMatch(kind -> view.read(kind.range(namespace), 1).keys().isEmpty())) {
             finish(view, namespace, stored, state);
             return false;
         }
