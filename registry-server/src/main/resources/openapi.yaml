@@ -2101,6 +2101,157 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/git:
+    get:
+      operationId: getGit
+      tags: [configuration]
+      summary: The Git repository that the namespace follows
+      description: |
+        Tells no secret. Files, authors and messages are told to those who may read all items. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: What the namespace follows, and how far it has come
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GitStatus'}
+              example:
+                {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
+                 edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 files: 12, pending: false, publishedAt: '2026-11-21T09:00:00Z', fetchedAt: '2026-11-21T09:05:00Z',
+                 commit: {id: 9fceb02d0ae598e95dc970b74767f19372d61af8, author: orders-team, subject: Raise the pool}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: followGit
+      tags: [configuration]
+      summary: Follow a branch of a Git repository
+      description: |
+        Stores the settings and asks for a fetch, without waiting for it. `If-Match` names the `number` of the settings that hold; none
+        is needed for the first. Role admin in the whole cluster.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/ifMatch'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GitSourceRequest'}
+            example: {url: 'https://git.example.com/shop/config.git', branch: main, searchPaths: ['{application}'], password: the-token}
+      responses:
+        '200':
+          description: What the namespace follows, and how far it has come
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GitStatus'}
+              example:
+                {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
+                 edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 files: 0, pending: true}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: unfollowGit
+      tags: [configuration]
+      summary: Stop following
+      description: |
+        The items stay and can be edited again. The credentials are deleted. Role admin in the whole cluster.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      responses:
+        '204': {description: The namespace follows nothing now}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/git/fetch:
+    post:
+      operationId: fetchGit
+      tags: [configuration]
+      summary: Fetch and publish now
+      description: |
+        Answers when it is done. Look at `failure`: a broken commit and a repository that does not answer are states of the namespace.
+        Role editor; with `confirm`, admin of the namespace.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: confirm, in: query, description: 'Id of a first commit that may replace and delete items', schema: {type: string}}
+      responses:
+        '200':
+          description: What the namespace follows, and how far it has come
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GitStatus'}
+              example:
+                {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
+                 edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 files: 0, pending: false, fetchedAt: '2026-11-21T09:05:00Z',
+                 failure: {cause: refused, commit: {id: 9fceb02d0ae598e95dc970b74767f19372d61af8, author: orders-team, subject: Raise the pool},
+                   reason: 1 file is broken, faults: [{file: orders.yml, line: 3, column: 7, text: mapping values are not allowed here}]}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/git/webhook:
+    post:
+      operationId: callGitWebhook
+      tags: [configuration]
+      summary: Tell of a push
+      description: |
+        Asks for a fetch. It needs no credentials but one of the headers, made with the webhook's secret. The body is not interpreted.
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: X-Hub-Signature-256, in: header, description: 'GitHub: `sha256=` and the HMAC of the body', schema: {type: string}}
+        - {name: X-Gitea-Signature, in: header, description: 'Gitea: the HMAC-SHA256 of the body', schema: {type: string}}
+        - {name: X-Hub-Signature, in: header, description: 'Bitbucket: `sha256=` and the HMAC of the body', schema: {type: string}}
+        - {name: X-Gitlab-Token, in: header, description: 'GitLab: the secret', schema: {type: string}}
+      requestBody:
+        required: true
+        description: The event, which may be sent as `application/json` as well
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '204': {description: A fetch is asked for}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/change-sets:
     get:
       operationId: listChangeSets
@@ -6522,8 +6673,13 @@ components:
       description: '`token-not-found`: there is none, or it belongs to somebody else'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Conflict:
-      description: '`conflict`: the change contradicts the present state; or `review-required`: the namespace asks for review; or `gray-release-running`: promote or abort it first. Nothing was changed'
+      description: '`conflict`: the change contradicts the present state; or `review-required`: the namespace asks for review; or `gray-release-running`: promote or abort it first; or `follows-git`: change it in the repository. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    GitSourceNotFound:
+      description: '`git-source-not-found`: the namespace follows no Git repository'
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
     GrayReleaseNotFound:
       description: '`gray-release-not-found`: there is none, or it is no longer kept'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -6566,7 +6722,7 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Unavailable:
       description: |
-        `no-leader`, `provider-away`, `overloaded`, `disk-full`, `state-full` or `revision-ahead`: nothing was changed (`outcome` is
+        `no-leader`, `provider-away`, `git-unavailable`, `overloaded`, `disk-full`, `state-full` or `revision-ahead`: nothing was changed (`outcome` is
         `not-done`). Or `secrets-unavailable`: there is no master key that encrypts or decrypts; nothing was changed. Or `outcome-unknown`: the
         change may have been made, or may yet be.
       headers: {Retry-After: {$ref: '#/components/headers/Retry-After'}}
@@ -7765,6 +7921,71 @@ components:
         ownApproval: {type: boolean}
         number: {type: integer, format: int64, description: One more for each time that rules are set}
 
+    GitSourceRequest:
+      type: object
+      description: A secret that is left out stays, and an empty one is dropped. Another URL drops password and key
+      additionalProperties: false
+      properties:
+        url: {type: string, description: '`https://host/path`, `ssh://user@host/path` or `user@host:path`; needed'}
+        branch: {type: string, description: 'By default `main`'}
+        folder: {type: string, description: 'What is taken as the top, by default that of the repository'}
+        searchPaths: {type: array, items: {type: string}, description: 'As Config server''s `search-paths`'}
+        pollInterval: {type: string, format: duration, description: '5 seconds to 1 day, by default 1 minute'}
+        edits: {$ref: '#/components/schemas/GitEdits'}
+        username: {type: string, description: 'For HTTPS'}
+        password: {type: string}
+        privateKey: {type: string, description: 'The deploy key for SSH, without a passphrase; the server makes one if there is none'}
+        hostKeys: {type: array, items: {type: string}, description: 'Fingerprints or lines of `known_hosts`, for SSH'}
+        webhookSecret: {type: string, description: '16 characters or more; without one the webhook takes no call'}
+    GitStatus:
+      type: object
+      required: [url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, hostKeys, hasWebhook, number, files, notes, pending]
+      properties:
+        url: {type: string, description: 'Of the repository'}
+        branch: {type: string}
+        folder: {type: string, description: 'What is taken as the top, empty for that of the repository'}
+        searchPaths: {type: array, items: {type: string}, description: 'As Config server''s `search-paths`'}
+        pollInterval: {type: string, format: duration, description: 'From one fetch to the next when no webhook calls'}
+        edits: {$ref: '#/components/schemas/GitEdits'}
+        username: {type: string, description: 'For HTTPS, possibly empty'}
+        hasPassword: {type: boolean, description: 'Whether a password or token is stored'}
+        publicKey: {type: string, description: 'Of the deploy key, absent without SSH'}
+        hostKeys: {type: array, items: {type: string}, description: 'Fingerprints of the keys that the host may show'}
+        hasWebhook: {type: boolean, description: 'Whether the webhook has a secret'}
+        number: {type: integer, format: int64, description: 'One more for each time that all this is set; what `If-Match` names'}
+        commit: {$ref: '#/components/schemas/GitCommit'}
+        publishedAt: {type: string, format: date-time, description: 'When that was published'}
+        files: {type: integer, format: int64, description: 'How many of its files are items'}
+        notes: {type: array, items: {$ref: '#/components/schemas/GitRemark'}, description: 'The first 100 files that were left out, or have another name than they ask for'}
+        fetchedAt: {type: string, format: date-time, description: 'When the last fetch ended, absent before the first'}
+        pending: {type: boolean, description: 'Whether a fetch was asked for since then'}
+        failure: {$ref: '#/components/schemas/GitFailure'}
+    GitCommit:
+      type: object
+      required: [id, author, subject]
+      properties:
+        id: {type: string, description: '40 hexadecimal digits'}
+        author: {type: string, description: 'The name that the commit gives; nobody has checked it'}
+        subject: {type: string, description: 'The first line of its message'}
+    GitRemark:
+      type: object
+      required: [file, text]
+      properties:
+        file: {type: string, description: 'Its path below the folder; for an unconfirmed commit, the name of an item'}
+        line: {type: integer, format: int32, description: 'From 1, absent if it is about the whole file'}
+        column: {type: integer, format: int32}
+        text: {type: string, description: 'For a person'}
+    GitFailure:
+      type: object
+      required: [cause, reason, faults]
+      properties:
+        cause: {$ref: '#/components/schemas/GitFailureCause'}
+        commit: {$ref: '#/components/schemas/GitCommit'}
+        reason: {type: string, description: 'For a person'}
+        faults: {type: array, items: {$ref: '#/components/schemas/GitRemark'}, description: 'The first 100 files or items that it is about'}
+    GitEdits: {type: string, enum: [refuse, commit]}
+    GitFailureCause: {type: string, enum: [unreachable, refused, unconfirmed]}
+
     ChangeSetRequest:
       type: object
       additionalProperties: false
@@ -8703,6 +8924,7 @@ components:
             - config-not-found
             - version-not-found
             - change-set-not-found
+            - git-source-not-found
             - gray-release-not-found
             - draft-not-found
             - user-not-found
@@ -8719,6 +8941,7 @@ components:
             - not-acceptable
             - body-too-slow
             - conflict
+            - follows-git
             - gray-release-running
             - already-held
             - limit-mismatch
@@ -8742,6 +8965,7 @@ components:
             - state-full
             - secrets-unavailable
             - no-leader
+            - git-unavailable
             - provider-away
             - revision-ahead
             - outcome-unknown

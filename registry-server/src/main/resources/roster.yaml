@@ -87,6 +87,9 @@ logging:
     # What these say at every start is in the report that the server prints itself.
     org.eclipse.jetty: warn
     io.atomix: warn
+    # They tell of every connection to a Git repository. Why a fetch has failed is logged once.
+    org.apache.sshd: error
+    org.eclipse.jgit: error
     # Whoever reaches the port of a foreign protocol could fill the log with stack traces of what they have sent.
     io.grpc.netty.NettyServerTransport.connections: warn
     io.grpc.netty.NettyServerHandler: error

@@ -121,7 +121,7 @@ class ArchitectureTest {
     void featuresKnowTheStoreAndSecurityButNotOneAnother(String part) {
         check(classes().that().resideInAPackage(in(part + "..")).and()
                 .resideOutsideOfPackages(in("config.format"), in("config.check"), in("config.spring"),
-                        in("registry.check"), in("registry.index"))
+                        in("config.git.jgit"), in("registry.check"), in("registry.index"))
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("argument"), in("security"),
@@ -158,6 +158,14 @@ class ArchitectureTest {
                         in("security"),
                         "com.networknt.schema..", "tools.jackson.databind.."))
                 .because("how documents are validated is a question of its own, and validators come and go"));
+    }
+
+    @Test
+    void onePackageKnowsHowRepositoriesAreReached() {
+        check(classes().that().resideInAPackage(in("config.git.jgit")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("config.git.."), in("store"), in("argument"), "javax.net.ssl..",
+                        "org.eclipse.jgit..", "org.apache.sshd.."))
+                .because("what a commit means for items is decided without knowing how it was fetched"));
     }
 
     @Test

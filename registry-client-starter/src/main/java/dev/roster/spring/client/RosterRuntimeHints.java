@@ -51,6 +51,11 @@ import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.EmergencyPublication;
+import dev.roster.api.config.GitCommit;
+import dev.roster.api.config.GitFailure;
+import dev.roster.api.config.GitRemark;
+import dev.roster.api.config.GitSourceRequest;
+import dev.roster.api.config.GitStatus;
 import dev.roster.api.config.GrayActionRequest;
 import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
@@ -196,6 +201,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             GrayActionRequest.class, GrayEvent.class, GrayRelease.class, GrayReleaseRequest.class, GrayStep.class,
             ItemClient.class, ItemClients.class, AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PublishRequest.class,
+            GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,
             PublishRules.class, PublishRulesRequest.class, PublishedConfig.class, PublishedDraft.class,
             ReviewRequest.class, RollbackRequest.class,
             UndeleteRequest.class, Claim.class, Counter.class, CounterAddRequest.class, CounterRequest.class,

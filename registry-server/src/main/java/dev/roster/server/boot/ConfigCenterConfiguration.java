@@ -6,6 +6,7 @@ import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.Upstream;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
@@ -21,8 +22,9 @@ import org.springframework.context.annotation.Configuration;
 class ConfigCenterConfiguration {
 
     @Bean
-    ConfigReleases configReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault) {
-        return new ConfigReleases(store, clock, meters, vault);
+    ConfigReleases configReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
+            Upstream upstream) {
+        return new ConfigReleases(store, clock, meters, vault, upstream);
     }
 
     @Bean

@@ -4,6 +4,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
+import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.SecretVault;
@@ -47,7 +48,8 @@ class SecretsConfiguration {
     @Bean
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, ClusterView cluster,
             InstantSource clock) {
-        return new KeyRotation(store, vault, wrapping.keys(), List.of(new SealedVersions(), new SealedDrafts()),
+        return new KeyRotation(store, vault, wrapping.keys(),
+                List.of(new SealedVersions(), new SealedDrafts(), new SealedSources()),
                 () -> cluster.state().isLedByMember(), clock);
     }
 

@@ -83,6 +83,18 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         return ChangePlan.weight(content, entry.comment());
     }
 
+    /** Returns how many items its namespace has more afterwards: 1, 0 or -1. */
+    int growth() {
+        return (entry.action() == Action.DELETED ? 0 : 1) - (state.current() == null ? 0 : 1);
+    }
+
+    ChangeDecision withComment(String comment) {
+        return new ChangeDecision(state,
+                new ReleaseEntry(entry.version(), entry.action(), entry.format(), entry.contentHash(),
+                        entry.restoredVersion(), comment, entry.publishedAt(), entry.publishedBy(), entry.revision()),
+                content, compares, forgotten);
+    }
+
     private record Next(Action action, DocumentFormat format, String content, @Nullable Long restored,
             @Nullable String comment) {}
 

@@ -37,6 +37,55 @@ public abstract sealed class ConfigException extends RuntimeException {
         }
     }
 
+    /** The namespace follows a Git repository, and what was asked for does not go with that. */
+    public static final class FollowsGitException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        /** Says why not, and what to do instead. */
+        public FollowsGitException(NamespaceName namespace, String advice) {
+            super("Namespace " + namespace + " follows a Git repository: " + advice);
+        }
+    }
+
+    /** What a namespace follows was set by somebody else meanwhile. */
+    public static final class GitMismatchException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        private final long currentNumber;
+
+        /** Names the number of the settings, 0 if there are none. */
+        public GitMismatchException(NamespaceName namespace, long currentNumber) {
+            super("The settings of Git in namespace " + namespace + " have number " + currentNumber
+                    + ": name it in If-Match, unless it is 0");
+            this.currentNumber = currentNumber;
+        }
+
+        /** Returns the number of the settings. */
+        public long currentNumber() {
+            return currentNumber;
+        }
+    }
+
+    /** The namespace follows no Git repository. */
+    public static final class NotFollowingException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        /** Names the namespace. */
+        public NotFollowingException(NamespaceName namespace) {
+            super("Namespace " + namespace + " follows no Git repository");
+        }
+    }
+
+    /** The repository of a namespace cannot be worked with now; it may be later. */
+    public static final class GitUnavailableException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        /** Says why. */
+        public GitUnavailableException(NamespaceName namespace, String why) {
+            super("Nothing was changed in namespace " + namespace + ". " + why);
+        }
+    }
+
     /** A gray release of the item runs, so nothing else is changed of it until that has ended. */
     public static final class GrayReleaseRunningException extends ConfigException {
         private static final long serialVersionUID = 1L;

@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
@@ -34,11 +35,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -78,6 +77,7 @@ public final class ConfigReleases {
     private final InstantSource clock;
     private final ConfigMetrics metrics;
     private final SecretVault vault;
+    private final Upstream upstream;
 
     /** Makes releases of documents without secrets; those with some are refused. */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters) {
@@ -92,6 +92,13 @@ public final class ConfigReleases {
      * @param vault encrypts secrets before they are stored
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault) {
+        this(store, clock, meters, vault, Upstream.NONE);
+    }
+
+    /** Makes releases whose changes go to an upstream first, in namespaces that follow Git. */
+    public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
+            Upstream upstream) {
+        this.upstream = upstream;
         this.vault = vault;
         this.store = store;
         this.clock = clock;
@@ -198,7 +205,8 @@ public final class ConfigReleases {
     }
 
     /**
-     * Carries out a plan by one transaction. Checks no access and no rules of namespaces: whoever plans does.
+     * Carries out a plan by one transaction. Checks no access and no rules of namespaces: whoever plans does. In a namespace
+     * that follows Git the changes go {@linkplain Upstream upstream} first, or are refused.
      *
      * @param planner plans from what is there; called again when that has changed meanwhile
      * @return what came of each change, in the order of the plan
@@ -215,6 +223,17 @@ public final class ConfigReleases {
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner,
             BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
+        return carryOut(planner, (view, proposal) -> proposeEdit(view, proposal, proposer));
+    }
+
+    /** Carries out a plan whose changes come from the repository that their namespace follows. */
+    public List<Published> commitFetched(Function<ReadView, ChangePlan> planner,
+            BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
+        return carryOut(planner, (_, proposal) -> proposer.apply(proposal.compares(), proposal.operations()));
+    }
+
+    private List<Published> carryOut(Function<ReadView, ChangePlan> planner,
+            BiFunction<ReadView, Proposal, TxnResult> proposer) {
         AtomicReference<ChangePlan> last = new AtomicReference<>();
         return OptimisticChange.byThePresent(store, view -> {
             ChangePlan plan = planner.apply(view);
@@ -225,9 +244,10 @@ public final class ConfigReleases {
                 emergency.note(namespace);
                 Emergencies.requireRoom(view, namespace);
             }
-            List<ChangeDecision> decisions = decide(view, plan);
-            TxnResult result = propose(plan, decisions, proposer);
+            Proposal proposal = new Proposal(plan, decide(view, plan));
+            TxnResult result = proposer.apply(view, proposal);
             if (result.succeeded()) {
+                List<ChangeDecision> decisions = proposal.decisions();
                 decisions.forEach(decision -> metrics.recordChange(decision.entry().action()));
                 if (emergency != null) {
                     metrics.recordEmergency();
@@ -269,11 +289,12 @@ public final class ConfigReleases {
 
     private static void checkRoom(ReadView view, List<ChangeDecision> decisions) {
         Map<NamespaceName, Long> added = decisions.stream()
-                .filter(decision -> decision.state().current() == null)
-                .collect(Collectors.groupingBy(decision -> decision.state().item().namespace(), Collectors.counting()));
+                .collect(Collectors.groupingBy(decision -> decision.state().item().namespace(),
+                        Collectors.summingLong(ChangeDecision::growth)));
         added.forEach((namespace, items) -> {
             int most = NamespaceQuota.of(view, namespace).items();
-            if (most != NamespaceQuota.NONE && view.count(ConfigKeys.heads(namespace, "")) + items > most) {
+            if (items > 0 && most != NamespaceQuota.NONE
+                    && view.count(ConfigKeys.heads(namespace, "")) + items > most) {
                 throw new TooManyItemsException(namespace, most);
             }
         });
@@ -289,22 +310,22 @@ public final class ConfigReleases {
         }
     }
 
-    private static TxnResult propose(ChangePlan plan, List<ChangeDecision> decisions,
+    private TxnResult proposeEdit(ReadView view, Proposal proposal,
             BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
-        // Changes of one namespace share a condition on its data key.
-        Set<Compare> compares = new LinkedHashSet<>(plan.compares());
-        List<Operation> operations = new ArrayList<>();
-        for (ChangeDecision decision : decisions) {
-            compares.addAll(decision.state().unchanged());
-            compares.addAll(decision.compares());
-            operations.addAll(decision.state().next(decision.entry(), decision.content()));
-            operations.addAll(decision.forgotten());
-            if (plan.emergency() != null) {
-                operations.add(Emergencies.put(decision.state().item(), decision.entry(), plan.emergency()));
-            }
+        List<NamespaceName> namespaces = proposal.namespaces();
+        NamespaceName following = namespaces.stream().filter(one -> view.find(GitMark.of(one)).isPresent()).findFirst()
+                .orElse(null);
+        if (following == null) {
+            namespaces.forEach(namespace -> proposal.require(Compare.absent(GitMark.of(namespace))));
+            return proposer.apply(proposal.compares(), proposal.operations());
         }
-        operations.addAll(plan.further().apply(decisions.stream().map(ChangeDecision::entry).toList()));
-        return proposer.apply(List.copyOf(compares), operations);
+        if (namespaces.size() > 1) {
+            throw new FollowsGitException(following, "change it apart from other namespaces");
+        }
+        return upstream.push(view, proposal.versions(), proposal.compares(), pushed -> {
+            proposal.add(pushed);
+            return proposer.apply(proposal.compares(), proposal.operations());
+        });
     }
 
     private static Published published(ChangeDecision decision, Revision revision) {

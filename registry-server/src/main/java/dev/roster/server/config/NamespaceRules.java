@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
 import dev.roster.server.security.AuditContext;
@@ -49,7 +50,12 @@ public final class NamespaceRules {
     public ReviewRules set(Caller caller, NamespaceName namespace, long expectedNumber, ReviewRules rules) {
         caller.require(Role.ADMIN, Place.of(namespace));
         Key key = ConfigKeys.rules(namespace);
-        Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
+        ReadView view = Outcome.await(store.linearizableView());
+        Optional<KeyValue> source = view.find(GitMark.of(namespace));
+        if (rules.reviewRequired() && source.isPresent()) {
+            throw new FollowsGitException(namespace, "have changes reviewed there, by protecting the branch");
+        }
+        Optional<KeyValue> stored = view.find(key);
         long number = stored.map(NamespaceRules::read).orElse(ReviewRules.DEFAULT).number();
         if (number != expectedNumber) {
             throw new RulesMismatchException(namespace, number);
@@ -58,7 +64,9 @@ public final class NamespaceRules {
         AuditContext.note("publish rules of " + namespace, describe(stored.map(NamespaceRules::read)
                 .orElse(ReviewRules.DEFAULT)), describe(next));
         boolean done = Outcome.await(store.commit(
-                Txn.when(List.of(unchanged(key, stored)), new PutKey(key, write(next))))).succeeded();
+                Txn.when(List.of(unchanged(key, stored), unchanged(GitMark.of(namespace), source)),
+                        new PutKey(key, write(next)))))
+                .succeeded();
         if (!done) {
             throw new RulesMismatchException(namespace, read(store.view(), namespace).number());
         }

@@ -28,6 +28,9 @@ public final class ApiSecurity {
     private static final List<String> OPEN = List.of("/actuator/health", "/actuator/health/liveness",
             "/actuator/health/readiness", "/actuator/health/readers", "/actuator/health/writers", "/api/v1/openapi");
 
+    /** Hosts of Git repositories prove their calls in ways of their own, which the handler checks. */
+    private static final String WEBHOOKS = "/api/v1/namespaces/*/git/webhook";
+
     private static final String CONTENT_POLICY = "default-src 'none'; frame-ancestors 'none'";
 
     /** What the chain adds to every answer that comes through it, for those that do not. */
@@ -67,6 +70,7 @@ public final class ApiSecurity {
                 .addFilterBefore(new BrowserRules(problems, ApiSecurity::isOpen), AnonymousAuthenticationFilter.class)
                 .authorizeHttpRequests(
                         rules -> rules.requestMatchers(HttpMethod.GET, OPEN.toArray(String[]::new)).permitAll()
+                                .requestMatchers(HttpMethod.POST, WEBHOOKS).permitAll()
                                 .anyRequest().authenticated())
                 .exceptionHandling(failures -> failures
                         .authenticationEntryPoint((request, response, e) -> problems.write(request, response,

@@ -24,6 +24,7 @@ public enum ProblemKind {
     CONFIG_NOT_FOUND(404, "There is no such configuration item", Level.DEBUG), //
     VERSION_NOT_FOUND(404, "There is no such version", Level.DEBUG), //
     CHANGE_SET_NOT_FOUND(404, "There is no such change set", Level.DEBUG), //
+    GIT_SOURCE_NOT_FOUND(404, "The namespace follows no Git repository", Level.DEBUG), //
     GRAY_RELEASE_NOT_FOUND(404, "There is no such gray release", Level.DEBUG), //
     DRAFT_NOT_FOUND(404, "The change set has no such draft", Level.DEBUG), //
     USER_NOT_FOUND(404, "There is no such user", Level.DEBUG), //
@@ -40,6 +41,7 @@ public enum ProblemKind {
     NOT_ACCEPTABLE(406, "The answer is not available in a media type that the request accepts", Level.DEBUG), //
     BODY_TOO_SLOW(408, "The body did not come in time", Level.DEBUG), //
     CONFLICT(409, "The change contradicts the present state", Level.DEBUG), //
+    FOLLOWS_GIT(409, "The namespace follows a Git repository", Level.DEBUG), //
     GRAY_RELEASE_RUNNING(409, "A gray release of the item runs", Level.DEBUG), //
     ALREADY_HELD(409, "Others hold it", Level.DEBUG), //
     LIMIT_MISMATCH(409, "There are not as many permits", Level.DEBUG), //
@@ -63,6 +65,7 @@ public enum ProblemKind {
     STATE_FULL(503, "The store is full", Level.WARN), //
     SECRETS_UNAVAILABLE(503, "Secrets cannot be encrypted or decrypted", Level.WARN), //
     NO_LEADER(503, "The cluster has no leader", Level.INFO), //
+    GIT_UNAVAILABLE(503, "The Git repository cannot be reached now", Level.INFO), //
     PROVIDER_AWAY(503, "The provider that knows the caller does not answer", Level.WARN), //
     REVISION_AHEAD(503, "This member has not reached the revision", Level.INFO), //
     OUTCOME_UNKNOWN(503, "The change may or may not have been made", Level.WARN);

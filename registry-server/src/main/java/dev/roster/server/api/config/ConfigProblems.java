@@ -1,16 +1,20 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.Problem.Violation;
-import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.ConfigException.FollowsGitException;
+import dev.roster.server.config.ConfigException.GitMismatchException;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
+import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.ConfigException.NothingToReviewException;
 import dev.roster.server.config.ConfigException.OwnReviewException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
+import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
@@ -18,6 +22,7 @@ import dev.roster.server.config.format.DocumentFlaw;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemMapping;
 import dev.roster.server.web.ProblemReport;
+import java.time.Duration;
 import org.springframework.stereotype.Component;
 
 /** What refusals of configuration look like to callers. */
@@ -26,6 +31,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
 
     /** As long as any value in a problem document. */
     private static final int MAX_LINE_CHARACTERS = 100;
+    private static final Duration GIT_PAUSE = Duration.ofSeconds(10);
 
     @Override
     public Class<ConfigException> family() {
@@ -60,6 +66,12 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
                     .of(ProblemKind.VERSION_MISMATCH,
                             "The rules of namespace " + e.namespace() + " have number " + e.currentNumber())
                     .withCurrentVersion(e.currentNumber());
+            case FollowsGitException e -> ProblemReport.of(ProblemKind.FOLLOWS_GIT, e.getMessage());
+            case NotFollowingException e -> ProblemReport.of(ProblemKind.GIT_SOURCE_NOT_FOUND, e.getMessage());
+            case GitMismatchException e ->
+                ProblemReport.of(ProblemKind.VERSION_MISMATCH, e.getMessage()).withCurrentVersion(e.currentNumber());
+            case GitUnavailableException e ->
+                ProblemReport.of(ProblemKind.GIT_UNAVAILABLE, e.getMessage()).withRetryAfter(GIT_PAUSE);
             case TooManyItemsException e -> ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace()
                     + " has as many items as its quota allows, " + e.max());
             case ItemContendedException e -> ProblemReport.of(ProblemKind.CONFLICT, "Item " + e.item()

@@ -1,5 +1,6 @@
 package dev.roster.server.api.config;
 
+import dev.roster.server.config.ConfigException.GitMismatchException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -129,7 +130,7 @@ final class VersionTag {
             try {
                 return change.get();
             } catch (VersionMismatchException | RulesMismatchException | ChangeSetMismatchException
-                    | GrayReleaseMismatchException | CheckMismatchException e) {
+                    | GrayReleaseMismatchException | CheckMismatchException | GitMismatchException e) {
                 if (left <= 1) {
                     throw e;
                 }

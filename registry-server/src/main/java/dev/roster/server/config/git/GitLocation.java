@@ -27,6 +27,8 @@ public record GitLocation(String url, String branch, String folder, List<String>
     private static final Pattern URL = Pattern
             .compile("(?:https?://|ssh://" + USER + ")" + HOST + "(?::(?<port>[0-9]{1,5}))?/" + PATH);
     private static final Pattern SHORT_SSH = Pattern.compile(USER + HOST + ":(?!-)" + PATH);
+    /** Would lead out of what an allowed beginning of URLs stands for. */
+    private static final Pattern UPWARDS = Pattern.compile("(?i)(\\.|%2e){2}");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+#@-]*");
 
     /** Refuses what cannot be with {@link InvalidArgumentException}. */
@@ -63,7 +65,7 @@ public record GitLocation(String url, String branch, String folder, List<String>
     private static String host(String url) {
         boolean isShort = !url.contains("://");
         Matcher parts = (isShort ? SHORT_SSH : URL).matcher(url);
-        if (url.length() > MAX_CHARACTERS || !parts.matches()
+        if (url.length() > MAX_CHARACTERS || !parts.matches() || UPWARDS.matcher(url).find()
                 || (!isShort && parts.group("port") != null && Integer.parseInt(parts.group("port")) > MAX_PORT)) {
             // What stands before an @ may be a token.
             throw new InvalidArgumentException("url", url.contains("@") ? null : url,

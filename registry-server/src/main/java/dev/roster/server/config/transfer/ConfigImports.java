@@ -8,6 +8,7 @@ import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.LargeChanges;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSet.About;
@@ -23,15 +24,11 @@ import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun.Phase;
 import dev.roster.server.config.transfer.ImportRuns.Progress;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.CommandResult.TxnResult;
-import dev.roster.server.store.Compare;
 import dev.roster.server.store.LargeTxn;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -53,8 +50,7 @@ public final class ConfigImports {
     private final ConfigReleases releases;
     private final ChangeSets changeSets;
     private final SecretVault vault;
-    private final AuditStamp stamp;
-    private final LargeTxn large;
+    private final LargeChanges large;
     private final Counter imports;
     private final Counter items;
 
@@ -74,8 +70,7 @@ public final class ConfigImports {
         this.releases = releases;
         this.changeSets = changeSets;
         this.vault = vault;
-        this.stamp = stamp;
-        this.large = new LargeTxn(store, random, AREA);
+        this.large = new LargeChanges(new LargeTxn(store, random, AREA), stamp);
         this.imports = Counter.builder("roster.config.imports")
                 .description("Imports and copies of namespaces that this member has made").register(meters);
         this.items = Counter.builder("roster.config.imported.items")
@@ -197,7 +192,8 @@ public final class ConfigImports {
                 }
                 return new ChangePlan(caller.name(), plan.changes(), List.of(NamespaceRules.unchanged(view, to)),
                         _ -> plan.further(view), ChangePlan.Size.PARTS);
-            }, (compares, operations) -> propose(compares, operations, progress));
+            }, (compares, operations) -> large.commit(compares, operations,
+                    (done, total) -> progress.reached(Phase.STORING, done, total)));
         } catch (NothingToDoException e) {
             imports.increment();
             return reports.of(plans.getLast(), List.of(), e.revision);
@@ -205,21 +201,6 @@ public final class ConfigImports {
         imports.increment();
         items.increment(made.size());
         return reports.of(plans.getLast(), made, made.getFirst().release().entry().revision());
-    }
-
-    /** The parts are no changes of their own: the entry of the audit log comes with the one command that carries them out. */
-    private TxnResult propose(List<Compare> compares, List<Operation> operations, Progress progress) {
-        AuditContext.Act act = AuditContext.current().orElse(null);
-        List<Operation> all = new ArrayList<>(operations);
-        if (act != null) {
-            all.add(stamp.of(act));
-        }
-        TxnResult result = AuditContext.outside(() -> large.commit(compares, all,
-                (done, total) -> progress.reached(Phase.STORING, done, total)));
-        if (act != null && result.succeeded()) {
-            act.markStored();
-        }
-        return result;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,11 @@ final class FilesReader implements SourceReader {
         return new Place(name, name.startsWith(folder.replace('/', '.') + "." + stem)
                 ? "file" + ofLabel + ", with the folder " + folder + " in front of its name"
                 : "file" + ofLabel + " of the application " + last);
+    }
+
+    /** Returns the name of the item for a file in a folder, empty if no application reads the file. */
+    static Optional<String> nameOnSearchPath(String folder, String stem, SearchPaths paths, String label) {
+        return Optional.ofNullable(onSearchPath(folder, stem, paths, label).name);
     }
 
     /** Decides as Spring Cloud Config does: an application asks for files with its name, and for those called application. */

@@ -76,6 +76,11 @@ public final class SearchPaths {
                 + " {profile}, {label} and * in a name at most, such as {application}/{profile}");
     }
 
+    /** Returns what an import calls a document in a folder, by its name without extension; empty if no application reads it. */
+    public Optional<String> itemName(String folder, String stem, String label) {
+        return FilesReader.nameOnSearchPath(folder, stem, this, label);
+    }
+
     /** Tells whether a path has folders for labels. */
     boolean needLabel() {
         return needLabel;

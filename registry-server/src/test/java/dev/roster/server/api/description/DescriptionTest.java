@@ -287,7 +287,7 @@ class DescriptionTest extends ServerTest {
     private static Set<Integer> problemsOf(HandlerMethod handler) {
         Set<Integer> statuses = new TreeSet<>(Set.of(500));
         Set<String> parameters = parametersOf(handler);
-        if (handler.hasMethodAnnotation(OpenToAll.class)) {
+        if (handler.hasMethodAnnotation(OpenToAll.class) && parameters.isEmpty()) {
             return statuses;
         }
         statuses.addAll(Set.of(401, 429, 503));

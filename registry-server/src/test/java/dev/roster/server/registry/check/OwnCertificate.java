@@ -22,9 +22,9 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate of a server, signed by itself, for {@code shop.example.com} and {@code 127.0.0.1}. */
-record OwnCertificate(PrivateKey key, X509Certificate certificate) {
+public record OwnCertificate(PrivateKey key, X509Certificate certificate) {
 
-    static OwnCertificate make() throws Exception {
+    public static OwnCertificate make() throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X500Name name = new X500Name("CN=shop");
         Instant now = Instant.now();
@@ -44,7 +44,7 @@ record OwnCertificate(PrivateKey key, X509Certificate certificate) {
                 + "\n-----END CERTIFICATE-----\n";
     }
 
-    SSLContext server() throws Exception {
+    public SSLContext server() throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("server", key, new char[0], new X509Certificate[]{certificate});

@@ -1,0 +1,10 @@
+package dev.roster.api.config;
+
+/**
+ * A commit of a Git repository.
+ *
+ * @param id 40 hexadecimal digits
+ * @param author the name that the commit gives; nobody has checked it
+ * @param subject the first line of its message
+ */
+public record GitCommit(String id, String author, String subject) {}

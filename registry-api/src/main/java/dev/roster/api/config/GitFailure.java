@@ -1,0 +1,29 @@
+package dev.roster.api.config;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a fetch has published nothing. The items are as they were.
+ *
+ * @param cause which kind of reason it is
+ * @param commit what was fetched, null if nothing was
+ * @param reason for a person
+ * @param faults the first 100 files or items that it is about
+ */
+public record GitFailure(Cause cause, @Nullable GitCommit commit, String reason, List<GitRemark> faults) {
+
+    public GitFailure {
+        faults = List.copyOf(faults);
+    }
+
+    /** Kinds of reasons. */
+    public enum Cause {
+        /** The branch could not be fetched. */
+        UNREACHABLE,
+        /** The commit is broken. */
+        REFUSED,
+        /** The first commit would replace or delete items, and waits for an admin. */
+        UNCONFIRMED
+    }
+}

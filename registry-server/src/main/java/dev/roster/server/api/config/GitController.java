@@ -1,0 +1,127 @@
+package dev.roster.server.api.config;
+
+import dev.roster.api.config.GitSourceRequest;
+import dev.roster.api.config.GitStatus;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.git.GitCredentials;
+import dev.roster.server.config.git.GitFetcher;
+import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.git.GitSources;
+import dev.roster.server.config.git.GitWebhooks;
+import dev.roster.server.feed.ReadFence;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.Audited;
+import dev.roster.server.web.Heavy;
+import dev.roster.server.web.NotAudited;
+import dev.roster.server.web.OpenToAll;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.ReadOptions;
+import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RevisionHeader;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The Git repository that a namespace follows. */
+@RestController
+@RequestMapping("/api/v1/namespaces/{namespace}/git")
+final class GitController {
+    private static final String SHA_256 = "sha256=";
+
+    private final GitSources sources;
+    private final GitFetcher fetcher;
+    private final GitWebhooks webhooks;
+    private final ReadFence fence;
+
+    GitController(GitSources sources, GitFetcher fetcher, GitWebhooks webhooks, ReadFence fence) {
+        this.sources = sources;
+        this.fetcher = fetcher;
+        this.webhooks = webhooks;
+        this.fence = fence;
+    }
+
+    @GetMapping
+    @RequiresRole(Role.READER)
+    ResponseEntity<GitStatus> get(Caller caller, @PathVariable String namespace, ReadOptions options) {
+        NamespaceName where = new NamespaceName(namespace);
+        return answer(fence.await(options.linearizable(), options.minRevision()), caller, where);
+    }
+
+    @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.ADMIN)
+    @Audited("config.follow-git")
+    ResponseEntity<GitStatus> set(Caller caller, @PathVariable String namespace,
+            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+            @RequestBody GitSourceRequest request) {
+        NamespaceName where = new NamespaceName(namespace);
+        Settings settings = GitRecords.settings(request);
+        GitCredentials.Update secrets = new GitCredentials.Update(request.password(), request.privateKey(),
+                request.webhookSecret());
+        return VersionTag.change(ifMatch,
+                () -> sources.find(caller, where).map(one -> one.source().number()).orElse(null), seen -> {
+                    sources.set(caller, where, seen == null ? 0 : seen, settings, secrets);
+                    return answer(fence.current(), caller, where);
+                });
+    }
+
+    @DeleteMapping
+    @RequiresRole(Role.ADMIN)
+    @Audited("config.unfollow-git")
+    ResponseEntity<Void> remove(Caller caller, @PathVariable String namespace) {
+        sources.remove(caller, new NamespaceName(namespace));
+        return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(fence.current())).build();
+    }
+
+    @PostMapping("/fetch")
+    @RequiresRole(Role.EDITOR)
+    @Audited("config.fetch-git")
+    @Heavy
+    ResponseEntity<GitStatus> fetch(Caller caller, @PathVariable String namespace,
+            @RequestParam(required = false) @Nullable String confirm) {
+        NamespaceName where = new NamespaceName(namespace);
+        fetcher.fetch(caller, where, confirm);
+        return answer(fence.current(), caller, where);
+    }
+
+    @PostMapping(path = "/webhook", consumes = {MediaType.APPLICATION_JSON_VALUE,
+            MediaType.APPLICATION_OCTET_STREAM_VALUE})
+    @OpenToAll(because = "hosts of repositories prove their calls with the secret of the webhook")
+    @NotAudited(because = "it only asks for a fetch, and the commit that this publishes has an entry")
+    ResponseEntity<Void> webhook(@PathVariable String namespace,
+            @RequestHeader(name = "X-Hub-Signature-256", required = false) @Nullable String github,
+            @RequestHeader(name = "X-Gitea-Signature", required = false) @Nullable String gitea,
+            @RequestHeader(name = "X-Hub-Signature", required = false) @Nullable String bitbucket,
+            @RequestHeader(name = "X-Gitlab-Token", required = false) @Nullable String gitlab,
+            @RequestBody byte[] body) {
+        // GitHub and Gitea send Bitbucket's header too, but with SHA-1.
+        String signature = Stream.of(github, gitea, bitbucket).filter(Objects::nonNull).findFirst()
+                .map(header -> header.startsWith(SHA_256) ? header.substring(SHA_256.length()) : header).orElse(null);
+        if (!webhooks.receive(new NamespaceName(namespace), body, signature, gitlab)) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.UNAUTHENTICATED,
+                    "The call is not proven by the secret of the namespace's webhook. Give the same secret to Roster and to the repository's host"));
+        }
+        return ResponseEntity.noContent().build();
+    }
+
+    /** There is no entity tag: the state changes while the number of the settings stays. */
+    private ResponseEntity<GitStatus> answer(long revision, Caller caller, NamespaceName namespace) {
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
+                .body(GitRecords.status(sources.get(caller, namespace)));
+    }
+}

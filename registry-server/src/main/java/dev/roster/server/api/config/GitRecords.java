@@ -1,0 +1,85 @@
+package dev.roster.server.api.config;
+
+import dev.roster.api.config.GitCommit;
+import dev.roster.api.config.GitFailure;
+import dev.roster.api.config.GitRemark;
+import dev.roster.api.config.GitSourceRequest;
+import dev.roster.api.config.GitStatus;
+import dev.roster.server.config.git.AppliedCommit;
+import dev.roster.server.config.git.Commit;
+import dev.roster.server.config.git.Fetch;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.GitLocation;
+import dev.roster.server.config.git.GitSource;
+import dev.roster.server.config.git.GitSource.Edits;
+import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.git.GitSources.Standing;
+import dev.roster.server.config.git.Remark;
+import dev.roster.server.web.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what is said of a Git repository, and makes the records that tell of it. */
+final class GitRecords {
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+
+    private GitRecords() {}
+
+    static Settings settings(GitSourceRequest request) {
+        List<String> searchPaths = texts("searchPaths", request.searchPaths()).stream()
+                .flatMap(paths -> Stream.of(paths.split(",", -1)))
+                .map(String::strip).toList();
+        GitLocation location = new GitLocation(Objects.requireNonNullElse(request.url(), ""),
+                Objects.requireNonNullElse(request.branch(), "main"),
+                Objects.requireNonNullElse(request.folder(), ""), searchPaths);
+        return new Settings(location, Objects.requireNonNullElse(request.username(), ""),
+                texts("hostKeys", request.hostKeys()),
+                Objects.requireNonNullElse(request.pollInterval(), POLL_INTERVAL),
+                request.edits() == GitStatus.Edits.COMMIT ? Edits.COMMIT : Edits.REFUSE);
+    }
+
+    private static List<String> texts(String field, @Nullable List<String> given) {
+        if (given != null && given.stream().anyMatch(Objects::isNull)) {
+            throw ProblemException.invalidArgument(field, null, "a list of texts");
+        }
+        return given == null ? List.of() : given;
+    }
+
+    static GitStatus status(Standing standing) {
+        GitSource source = standing.source();
+        Settings settings = source.settings();
+        GitLocation location = settings.location();
+        Optional<AppliedCommit> applied = Optional.ofNullable(standing.applied());
+        Optional<Fetch> fetch = Optional.ofNullable(standing.fetch());
+        return new GitStatus(location.url(), location.branch(), location.folder(), location.searchPaths(),
+                settings.pollInterval(),
+                GitStatus.Edits.valueOf(settings.edits().name()), settings.username(), source.hasPassword(),
+                location.usesSsh() ? source.publicKey() : null, settings.hostKeys(), source.hasWebhook(),
+                source.number(),
+                applied.map(one -> commit(one.commit())).orElse(null), applied.map(AppliedCommit::at).orElse(null),
+                standing.files(),
+                remarks(applied.map(AppliedCommit::notes).orElse(List.of())), fetch.map(Fetch::at).orElse(null),
+                standing.isPending(),
+                fetch.map(Fetch::failure).map(GitRecords::failure).orElse(null));
+    }
+
+    private static GitFailure failure(Failure failure) {
+        Commit commit = failure.commit();
+        return new GitFailure(GitFailure.Cause.valueOf(failure.cause().name()), commit == null ? null : commit(commit),
+                failure.reason(), remarks(failure.faults()));
+    }
+
+    private static GitCommit commit(Commit commit) {
+        return new GitCommit(commit.id(), commit.author(), commit.subject());
+    }
+
+    private static List<GitRemark> remarks(List<Remark> remarks) {
+        return remarks.stream().map(one -> one.line() == 0
+                ? new GitRemark(one.file(), null, null, one.text())
+                : new GitRemark(one.file(), one.line(), one.column(), one.text())).toList();
+    }
+}

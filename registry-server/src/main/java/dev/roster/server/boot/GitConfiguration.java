@@ -1,0 +1,95 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.Upstream;
+import dev.roster.server.config.git.GitAccess;
+import dev.roster.server.config.git.GitEdits;
+import dev.roster.server.config.git.GitFetcher;
+import dev.roster.server.config.git.GitMetrics;
+import dev.roster.server.config.git.GitPoller;
+import dev.roster.server.config.git.GitSources;
+import dev.roster.server.config.git.GitWebhooks;
+import dev.roster.server.config.git.Repositories;
+import dev.roster.server.config.git.jgit.Clones;
+import dev.roster.server.config.git.jgit.RemoteRules;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.registry.check.AddressPolicy;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.AuditStamp;
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.GitProperties;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.TrustManager;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Namespaces that follow a Git repository. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(GitProperties.class)
+class GitConfiguration {
+    /** Less than the console waits for an answer. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    @Bean
+    Repositories gitRepositories(GitProperties properties, DataDirectory data, SslBundles bundles) {
+        String bundle = properties.sslBundle();
+        Supplier<List<TrustManager>> trust = () -> bundle == null
+                ? List.of()
+                : List.of(bundles.getBundle(bundle).getManagers().getTrustManagers());
+        // A bundle that is not there stops the start, and not the first fetch.
+        var _ = trust.get();
+        RemoteRules rules = new RemoteRules(properties.allowedUrls(),
+                new AddressPolicy(List.of(), properties.allowedAddresses())::permits,
+                trust, properties.timeout(), properties.maxSize().toBytes());
+        return new Clones(() -> data.scratch("git"), rules, Thread.ofVirtual().name("git-remote").factory());
+    }
+
+    @Bean
+    GitMetrics gitMetrics(MeterRegistry meters) {
+        return new GitMetrics(meters);
+    }
+
+    @Bean
+    GitAccess gitAccess(Repositories repositories, SecretVault vault) {
+        return new GitAccess(repositories, vault, PATIENCE);
+    }
+
+    @Bean
+    Upstream gitEdits(Store store, GitAccess access, GitMetrics metrics) {
+        return new GitEdits(store, access, metrics);
+    }
+
+    @Bean
+    GitSources gitSources(Store store, SecretVault vault, Repositories repositories) {
+        return new GitSources(store, vault, repositories);
+    }
+
+    @Bean
+    GitWebhooks gitWebhooks(Store store, SecretVault vault, GitMetrics metrics) {
+        return new GitWebhooks(store, vault, metrics);
+    }
+
+    @Bean
+    GitFetcher gitFetcher(Store store, GitAccess access, ConfigReleases releases, AuditLog audit, AuditStamp stamp,
+            SecureRandom random,
+            InstantSource clock, GitMetrics metrics) {
+        return new GitFetcher(store, access, releases, audit, stamp, random::nextLong, clock, metrics);
+    }
+
+    @Bean
+    Ticker gitTicker(Store store, GitAccess access, GitFetcher fetcher, ClusterView cluster, InstantSource clock,
+            GitMetrics metrics) {
+        GitPoller poller = new GitPoller(store, access, fetcher, () -> cluster.state().isLedByMember(),
+                fetch -> Thread.ofPlatform().daemon().name("git-fetch").start(fetch), clock, metrics);
+        return new Ticker("git-poller", poller::round, Duration.ofMillis(500));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.roster.server.config;
+
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.AuditStamp;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.LargeTxn;
+import dev.roster.server.store.Operation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Proposes changes of any size together with their entry of the audit log. May be used by any thread; waits for the store. */
+public final class LargeChanges {
+    private final LargeTxn large;
+    private final AuditStamp stamp;
+
+    /** Proposes by a transaction in parts, to which a stamp adds the entry. */
+    public LargeChanges(LargeTxn large, AuditStamp stamp) {
+        this.large = large;
+        this.stamp = stamp;
+    }
+
+    /** Commits as {@link LargeTxn} does. The parts are no changes of their own: the entry comes with the command that carries them out. */
+    public TxnResult commit(List<Compare> compares, List<Operation> operations, LargeTxn.Listener listener) {
+        AuditContext.Act act = AuditContext.current().orElse(null);
+        List<Operation> all = new ArrayList<>(operations);
+        if (act != null) {
+            all.add(stamp.of(act));
+        }
+        TxnResult result = AuditContext.outside(() -> large.commit(compares, all, listener));
+        if (act != null && result.succeeded()) {
+            act.markStored();
+        }
+        return result;
+    }
+}

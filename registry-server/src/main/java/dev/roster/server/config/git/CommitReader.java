@@ -1,0 +1,215 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Layout.Slot;
+import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out what a commit changes of a namespace. It reads only the files that differ from those of the applied commit. Used once. */
+final class CommitReader {
+    static final int MAX_FILES = ChangePlan.Size.PARTS.maxChanges();
+    /** Twice what may be published, since files that turn out to be binary are read as well. */
+    private static final long MAX_READ_BYTES = 2L * ChangePlan.Size.PARTS.maxContentBytes();
+
+    private final NamespaceName namespace;
+    private final Branch branch;
+    private final ConfigView items;
+    private final DocumentChecks checks;
+    private final Map<String, TrackedFile> before;
+    private final Map<String, TrackedFile> after = new LinkedHashMap<>();
+    private final List<ItemChange> changes = new ArrayList<>();
+    private final List<Remark> faults = new ArrayList<>();
+    private final List<Remark> notes = new ArrayList<>();
+    private final List<Remark> losses = new ArrayList<>();
+    private long readBytes;
+
+    /**
+     * What a good commit changes.
+     *
+     * @param tracking stores the files that differ
+     * @param paths the file of each item
+     * @param losses items that are there, and are replaced or deleted
+     */
+    record Difference(List<ItemChange> changes, List<Operation> tracking, Map<ItemName, String> paths,
+            List<Remark> notes,
+            List<Remark> losses) {}
+
+    CommitReader(ReadView view, NamespaceName namespace, Branch branch) {
+        this.namespace = namespace;
+        this.branch = branch;
+        this.items = new ConfigView(view);
+        // Who can push must not find out by a schema what an encrypted secret says.
+        this.checks = new DocumentChecks(view, (_, _, _, _) -> Optional.empty());
+        this.before = TrackedFile.all(view, namespace);
+    }
+
+    /**
+     * Reads the head of the branch.
+     *
+     * @throws FailedException if it is broken
+     */
+    Difference read(GitLocation location) {
+        List<Entry> files = branch.files(MAX_FILES + 1);
+        if (files.size() > MAX_FILES) {
+            throw refused("There are more than " + MAX_FILES + " files. Name the folder that holds the configuration");
+        }
+        Map<String, Slot> slots = new Layout(location).of(files.stream().map(Entry::path).toList());
+        files.forEach(file -> take(file, Objects.requireNonNull(slots.get(file.path()))));
+        if (!faults.isEmpty()) {
+            throw refused(faults.size() == 1 ? "1 file is broken" : faults.size() + " files are broken");
+        }
+        if (after.isEmpty()) {
+            throw refused("There is no text file in "
+                    + (location.folder().isEmpty() ? "the branch" : "the folder " + location.folder()));
+        }
+        Map<ItemName, String> paths = new HashMap<>();
+        after.forEach((path, file) -> paths.put(file.item(), path));
+        items.itemKeys(namespace, null, item -> !paths.containsKey(item.name()), MAX_FILES + 1).forEach(this::delete);
+        return new Difference(changes, tracking(), paths, notes, losses);
+    }
+
+    private FailedException refused(String reason) {
+        return FailedException.refused(branch.head(), reason, faults);
+    }
+
+    private void take(Entry file, Slot slot) {
+        String path = file.path();
+        if (slot.isDocument() && !slot.item().value().equals(slot.wanted())) {
+            notes.add(Remark.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
+                    + " is taken or not allowed. Config server's clients read it; Roster's own do so only if they import that item"));
+        }
+        TrackedFile tracked = new TrackedFile(slot.item(), file.blob());
+        if (file.isPlain() && tracked.equals(before.get(path))) {
+            after.put(path, tracked);
+            return;
+        }
+        try {
+            text(file, slot).ifPresent(text -> {
+                publish(path, slot, text);
+                after.put(path, tracked);
+            });
+        } catch (InvalidDocumentException e) {
+            faults.add(Remark.of(path, e.flaw()));
+        } catch (InvalidArgumentException e) {
+            faults.add(Remark.of(path, "expected " + e.expected()));
+        }
+    }
+
+    private Optional<String> text(Entry file, Slot slot) {
+        if (!file.isPlain()) {
+            return unreadable(file, slot, "is a symbolic link or a submodule");
+        }
+        if (file.path().length() > GitTree.MAX_PATH_CHARACTERS) {
+            return unreadable(file, slot, "has a path of more than " + GitTree.MAX_PATH_CHARACTERS + " characters");
+        }
+        byte[] bytes = branch.read(file, Publication.MAX_CONTENT_BYTES).orElse(null);
+        if (bytes == null) {
+            return unreadable(file, slot, "is larger than " + Publication.MAX_CONTENT_BYTES + " bytes");
+        }
+        readBytes += bytes.length;
+        if (readBytes > MAX_READ_BYTES) {
+            throw refused("The files that differ have more than " + MAX_READ_BYTES + " bytes together");
+        }
+        return decode(bytes, slot.format()).filter(text -> text.indexOf('\0') < 0)
+                .or(() -> unreadable(file, slot, "is no text in UTF-8"));
+    }
+
+    private static Optional<String> decode(byte[] bytes, DocumentFormat format) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+        } catch (CharacterCodingException e) {
+            // Spring Boot reads files of properties so.
+            return format == DocumentFormat.PROPERTIES
+                    ? Optional.of(new String(bytes, StandardCharsets.ISO_8859_1))
+                    : Optional.empty();
+        }
+    }
+
+    /** Applications would miss a document, or a file that they have had. Nobody misses a picture. */
+    private Optional<String> unreadable(Entry file, Slot slot, String why) {
+        if (slot.isDocument() || before.containsKey(file.path())) {
+            faults.add(Remark.of(file.path(), why));
+        } else {
+            notes.add(Remark.of(file.path(), "is left out: it " + why));
+        }
+        return Optional.empty();
+    }
+
+    private void publish(String path, Slot slot, String text) {
+        ItemKey item = new ItemKey(namespace, slot.item());
+        Release current = items.findRelease(item).orElse(null);
+        Publication publication = publication(slot, text, current);
+        if (current != null && isSame(current, publication)) {
+            return;
+        }
+        publication.requireAllowed(item, checks);
+        changes.add(new ItemChange.Publish(item, publication,
+                current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
+        if (current != null) {
+            losses.add(Remark.of(item.name().value(), "is replaced by " + path));
+        }
+    }
+
+    /** A file that is no document may be a template, which its format does not allow. One that was well-formed has to stay so. */
+    private Publication publication(Slot slot, String text, @Nullable Release current) {
+        String comment = branch.head().comment();
+        try {
+            return new Publication(slot.format(), text, comment);
+        } catch (InvalidDocumentException e) {
+            if (slot.isDocument() || (current != null && current.entry().format() == slot.format())) {
+                throw e;
+            }
+            return new Publication(DocumentFormat.TEXT, text, comment);
+        }
+    }
+
+    /** A file with a plain secret is never the same: nobody is to find out by trying what the stored one says. */
+    private static boolean isSame(Release current, Publication publication) {
+        return current.entry().format() == publication.format() && current.content().equals(publication.content());
+    }
+
+    private void delete(ItemKey item) {
+        changes.add(new ItemChange.Delete(item, items.findLast(item).orElseThrow().version(), branch.head().comment()));
+        losses.add(Remark.of(item.name().value(), "is deleted, since no file stands for it"));
+    }
+
+    private List<Operation> tracking() {
+        List<Operation> operations = new ArrayList<>();
+        before.keySet().stream().filter(path -> !after.containsKey(path))
+                .forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
+        after.forEach((path, file) -> {
+            if (!file.equals(before.get(path))) {
+                operations.add(new PutKey(GitKeys.file(namespace, path), file.toValue()));
+            }
+        });
+        return operations;
+    }
+}

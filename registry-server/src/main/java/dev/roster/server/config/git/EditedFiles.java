@@ -1,0 +1,117 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.FollowsGitException;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.Layout.Slot;
+import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The files that changes of items write and delete. An item keeps its file; a new one gets a file at the top. */
+final class EditedFiles {
+    private final NamespaceName namespace;
+    private final Map<String, TrackedFile> tracked;
+    private final Branch branch;
+    private final Set<String> paths = new HashSet<>();
+    private final Map<String, Release> written = new TreeMap<>();
+    private final Set<String> deleted = new TreeSet<>();
+
+    EditedFiles(NamespaceName namespace, Map<String, TrackedFile> tracked, Branch branch, List<Release> versions) {
+        this.namespace = namespace;
+        this.tracked = tracked;
+        this.branch = branch;
+        branch.files(CommitReader.MAX_FILES).forEach(file -> paths.add(file.path()));
+        Map<ItemName, String> byItem = new HashMap<>();
+        tracked.forEach((path, file) -> byItem.put(file.item(), path));
+        for (Release version : versions) {
+            String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(version));
+            if (version.entry().action() == Action.DELETED) {
+                deleted.add(path);
+            } else {
+                written.put(path, version);
+            }
+        }
+        paths.removeAll(deleted);
+    }
+
+    private String addFile(Release version) {
+        String name = version.item().name().value();
+        String path = switch (version.entry().format()) {
+            case YAML -> name + ".yml";
+            case PROPERTIES -> name + ".properties";
+            case JSON, TOML, XML, TEXT -> name;
+        };
+        String folder = path + "/";
+        if (paths.stream().anyMatch(other -> other.startsWith(folder)) || !paths.add(path)) {
+            throw new FollowsGitException(namespace,
+                    "it has something else called " + path + ". Give the item another name");
+        }
+        return path;
+    }
+
+    /** Refuses changes whose commit, were it fetched, would be broken or give other items than those that are about to be stored. */
+    void requireSameWhenFetched(Layout layout) {
+        if (paths.size() > CommitReader.MAX_FILES || (written.isEmpty() && deleted.size() == tracked.size())) {
+            throw new FollowsGitException(namespace, "it must keep 1 to " + CommitReader.MAX_FILES + " files");
+        }
+        layout.of(paths).forEach((path, slot) -> {
+            Release version = written.get(path);
+            TrackedFile file = tracked.get(path);
+            if (version != null) {
+                requireFit(path, slot, version);
+            } else if (file != null && !file.item().equals(slot.item())) {
+                throw new FollowsGitException(namespace,
+                        "the change would rename the item of another file. Make it in the repository");
+            }
+        });
+    }
+
+    private void requireFit(String path, Slot slot, Release version) {
+        DocumentFormat format = version.entry().format();
+        boolean formatFits = format == slot.format() || (format == DocumentFormat.TEXT && !slot.isDocument());
+        if (!slot.item().equals(version.item().name()) || !formatFits) {
+            throw new FollowsGitException(namespace, "the file " + path + " would be read as item " + slot.item()
+                    + " in format "
+                    + slot.format().name().toLowerCase(Locale.ROOT)
+                    + ". An item keeps its format, and one that is neither YAML nor properties has its extension in its name");
+        }
+        if (version.content().indexOf('\0') >= 0) {
+            throw new FollowsGitException(namespace,
+                    "the file " + path + " would be binary. Take the character U+0000 out");
+        }
+    }
+
+    /** Returns texts by path. */
+    Map<String, String> written() {
+        return written.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, file -> file.getValue().content()));
+    }
+
+    Set<String> deleted() {
+        return deleted;
+    }
+
+    /** Returns what stores the files as those of the applied commit. */
+    List<Operation> tracking() {
+        List<Operation> operations = new ArrayList<>();
+        deleted.forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
+        written.forEach((path, version) -> operations.add(new PutKey(GitKeys.file(namespace, path),
+                new TrackedFile(version.item().name(), branch.blobId(version.content())).toValue())));
+        return operations;
+    }
+}

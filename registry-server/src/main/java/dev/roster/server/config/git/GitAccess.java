@@ -1,0 +1,126 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
+import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.store.PausingThread;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** A member's work with repositories, in turns: one thread for each namespace, a few in all, and a few that wait. Thread-safe. */
+public final class GitAccess {
+    /** Each may hold all documents of a commit in memory. */
+    static final int MAX_WORKING = 4;
+    private static final int MAX_WAITING = 32;
+
+    private final Repositories repositories;
+    private final SecretVault vault;
+    private final Duration patience;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final Condition freed = lock.newCondition();
+    private final Set<NamespaceName> working = new HashSet<>();
+    private int waiting;
+
+    /**
+     * Makes it.
+     *
+     * @param vault decrypts credentials
+     * @param patience how long a thread waits for its turn
+     */
+    public GitAccess(Repositories repositories, SecretVault vault, Duration patience) {
+        this.repositories = repositories;
+        this.vault = vault;
+        this.patience = patience;
+    }
+
+    /**
+     * Does something when its turn has come.
+     *
+     * @throws GitUnavailableException if that takes too long, or too many wait
+     */
+    <T> T inTurn(NamespaceName namespace, Supplier<T> work) {
+        if (!idle(() -> enter(namespace, patience))) {
+            throw new GitUnavailableException(namespace, "This member is busy with other fetches and pushes");
+        }
+        try {
+            return work.get();
+        } finally {
+            leave(namespace);
+        }
+    }
+
+    /** Fetches a branch, for a thread whose turn it is. */
+    Branch fetch(NamespaceName namespace, GitSource source) {
+        try {
+            GitCredentials credentials = GitCredentials.open(vault, namespace, source);
+            return idle(() -> repositories.fetch(namespace, source.settings(), credentials));
+        } catch (SecretException e) {
+            throw FailedException.unreachable("The credentials cannot be decrypted: " + e.getMessage(), e);
+        }
+    }
+
+    /** Drops the clones of all other namespaces, unless they are in use. */
+    void keepOnly(Collection<NamespaceName> following) {
+        for (NamespaceName namespace : repositories.cached()) {
+            if (!following.contains(namespace) && enter(namespace, Duration.ZERO)) {
+                try {
+                    repositories.forget(namespace);
+                } finally {
+                    leave(namespace);
+                }
+            }
+        }
+    }
+
+    /** Waits for something other than the store, and lets other heavy work compute meanwhile. */
+    static <T> T idle(Supplier<T> wait) {
+        if (!(Thread.currentThread() instanceof PausingThread thread)) {
+            return wait.get();
+        }
+        thread.pause();
+        try {
+            return wait.get();
+        } finally {
+            thread.resume();
+        }
+    }
+
+    private boolean enter(NamespaceName namespace, Duration wait) {
+        lock.lock();
+        try {
+            waiting++;
+            long left = waiting > MAX_WAITING ? 0 : wait.toNanos();
+            while (working.size() >= MAX_WORKING || working.contains(namespace)) {
+                if (left <= 0) {
+                    return false;
+                }
+                left = freed.awaitNanos(left);
+            }
+            return working.add(namespace);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            waiting--;
+            lock.unlock();
+        }
+    }
+
+    private void leave(NamespaceName namespace) {
+        lock.lock();
+        try {
+            working.remove(namespace);
+            freed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.roster.server.config.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretPlace;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secrets of a source; each is empty if there is none. They are stored encrypted by the namespace's data key, and told to nobody.
+ *
+ * @param password or token, for HTTP
+ * @param privateKey the deploy key, for SSH
+ * @param webhookSecret what the repository's host proves its calls with
+ */
+public record GitCredentials(String password, String privateKey, String webhookSecret) {
+    static final GitCredentials NONE = new GitCredentials("", "", "");
+
+    private static final int VERSION = 1;
+    private static final int MAX_CHARACTERS = 16 * 1024;
+    /** Anybody may try secrets at the webhook, as often as they like. */
+    private static final int MIN_WEBHOOK_CHARACTERS = 16;
+
+    /** What an admin says of the secrets: null keeps one, and an empty text drops it. */
+    public record Update(@Nullable String password, @Nullable String privateKey, @Nullable String webhookSecret) {
+
+        /** Refuses what cannot be with {@link InvalidArgumentException}. */
+        public Update {
+            check("password", password, 1);
+            check("privateKey", privateKey, 1);
+            check("webhookSecret", webhookSecret, MIN_WEBHOOK_CHARACTERS);
+        }
+
+        private static void check(String field, @Nullable String secret, int least) {
+            if (secret != null && !secret.isEmpty() && (secret.length() < least || secret.length() > MAX_CHARACTERS
+                    || !UTF_8.newEncoder().canEncode(secret))) {
+                throw new InvalidArgumentException(field, null, least + " to " + MAX_CHARACTERS + " characters");
+            }
+        }
+
+        GitCredentials applyTo(GitCredentials kept) {
+            return new GitCredentials(password == null ? kept.password : password,
+                    privateKey == null ? kept.privateKey : privateKey,
+                    webhookSecret == null ? kept.webhookSecret : webhookSecret);
+        }
+
+        @Override
+        public String toString() {
+            return "(secrets)";
+        }
+    }
+
+    /** No item can have this name, so nobody can have the credentials decrypted as part of a document. */
+    static SecretPlace place(NamespaceName namespace) {
+        return new SecretPlace(namespace, "(git)");
+    }
+
+    SecretVault.Sealed seal(SecretVault vault, ReadView view, NamespaceName namespace) {
+        String marked = equals(NONE) ? "" : SecretText.MARK + toText() + SecretText.MARK_END;
+        return vault.seal(view, place(namespace), DocumentFormat.TEXT, marked);
+    }
+
+    static GitCredentials open(SecretVault vault, NamespaceName namespace, GitSource source) {
+        return source.sealed().isEmpty()
+                ? NONE
+                : read(vault.open(place(namespace), DocumentFormat.TEXT, source.sealed()));
+    }
+
+    String toText() {
+        return Base64.getEncoder()
+                .encodeToString(new ValueWriter(VERSION).text(password).text(privateKey).text(webhookSecret).toBytes());
+    }
+
+    static GitCredentials read(String text) {
+        ValueReader reader = new ValueReader(Base64.getDecoder().decode(text), VERSION);
+        GitCredentials credentials = new GitCredentials(reader.text("password"), reader.text("privateKey"),
+                reader.text("webhookSecret"));
+        reader.end();
+        return credentials;
+    }
+
+    @Override
+    public String toString() {
+        return "(secrets)";
+    }
+}

@@ -1,0 +1,149 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.FollowsGitException;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
+import dev.roster.server.config.GitMark;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.Upstream;
+import dev.roster.server.config.git.Fetch.Cause;
+import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.GitSource.Edits;
+import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.OutcomeUnknownException;
+import dev.roster.server.store.Txn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses changes in a namespace that follows Git, or pushes them as one commit on top of the applied one. The repository comes first:
+ * if the member dies in between, the next fetch publishes the commit. May be used by any thread of any member.
+ */
+public final class GitEdits implements Upstream {
+    private final Store store;
+    private final GitAccess access;
+    private final GitMetrics metrics;
+
+    /** Makes it. */
+    public GitEdits(Store store, GitAccess access, GitMetrics metrics) {
+        this.store = store;
+        this.access = access;
+        this.metrics = metrics;
+    }
+
+    @Override
+    public TxnResult push(ReadView view, List<Release> versions, List<Compare> compares,
+            Function<Pushed, TxnResult> storing) {
+        NamespaceName namespace = versions.getFirst().item().namespace();
+        GitSource source = GitSource.get(view, namespace);
+        requirePushable(namespace, source, versions);
+        List<Compare> decidedBy = new ArrayList<>(compares);
+        decidedBy.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
+        return access.inTurn(namespace, () -> {
+            try (Branch branch = access.fetch(namespace, source)) {
+                ReadView now = Outcome.await(store.linearizableView());
+                if (!now.holds(decidedBy)) {
+                    return new TxnResult(false, List.of(), now.revision());
+                }
+                TxnResult result = publish(namespace, pushCommit(now, source, branch, versions), storing);
+                metrics.countPush("done");
+                return result;
+            } catch (FailedException e) {
+                metrics.countPush("failed");
+                Failure failure = e.failure();
+                throw failure.cause() == Cause.REFUSED
+                        ? new FollowsGitException(namespace, "make the change there. " + failure.reason())
+                        : new GitUnavailableException(namespace, failure.reason());
+            } catch (OutcomeUnknownException e) {
+                metrics.countPush("unknown");
+                requestFetch(namespace);
+                throw e;
+            }
+        });
+    }
+
+    private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
+        if (source.settings().edits() == Edits.REFUSE) {
+            throw new FollowsGitException(namespace,
+                    "change the files in the branch " + source.location().branch() + " of " + source.location().url());
+        }
+        for (Release version : versions) {
+            if (version.entry().action() == Action.STAGED) {
+                throw new FollowsGitException(namespace,
+                        "all clients get the same commit, so there are no gray releases");
+            }
+            if (SecretText.hasToken(version.content())) {
+                throw new FollowsGitException(namespace, "item " + version.item().name()
+                        + " has a secret, and Roster writes none into a repository. Keep secrets in a namespace that follows none");
+            }
+        }
+    }
+
+    private Pushed pushCommit(ReadView view, GitSource source, Branch branch, List<Release> versions) {
+        NamespaceName namespace = versions.getFirst().item().namespace();
+        AppliedCommit applied = AppliedCommit.find(view, namespace).orElse(null);
+        if (applied == null || !applied.location().equals(source.location())
+                || !applied.commit().id().equals(branch.head().id())) {
+            requestFetch(namespace);
+            throw new FollowsGitException(namespace, "its commit " + branch.head().id()
+                    + " is not published. Try again in a moment; if that commit is refused, mend it in the repository first");
+        }
+        List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace));
+        EditedFiles files = new EditedFiles(namespace, TrackedFile.all(view, namespace), branch, versions);
+        files.requireSameWhenFetched(new Layout(source.location()));
+        ReleaseEntry first = versions.getFirst().entry();
+        Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
+                message(versions), first.publishedAt()));
+        List<Operation> operations = new ArrayList<>(files.tracking());
+        operations.add(new PutKey(GitKeys.applied(namespace),
+                new AppliedCommit(source.location(), commit, first.publishedAt(), applied.notes()).toValue()));
+        // It ends the complaint of an earlier fetch, if there is one.
+        operations.add(Fetch.request(namespace));
+        return new Pushed(commit.comment(), unchanged, operations);
+    }
+
+    private static String message(List<Release> versions) {
+        String comments = versions.stream()
+                .map(version -> Objects.requireNonNullElse(version.entry().comment(), "").strip())
+                .filter(comment -> !comment.isEmpty()).distinct().collect(Collectors.joining("\n\n"));
+        String items = versions.size() == 1 ? versions.getFirst().item().name().value() : versions.size() + " items";
+        return comments.isEmpty() ? "Change " + items : comments;
+    }
+
+    /** The commit is in the repository by now, so no failure may say that nothing has changed. */
+    private static TxnResult publish(NamespaceName namespace, Pushed pushed, Function<Pushed, TxnResult> storing) {
+        OutcomeUnknownException unknown = new OutcomeUnknownException("The repository has the change, and namespace "
+                + namespace + " gets it from there: " + pushed.comment());
+        try {
+            TxnResult result = storing.apply(pushed);
+            if (result.succeeded()) {
+                return result;
+            }
+        } catch (StoreException e) {
+            unknown.initCause(e);
+        }
+        throw unknown;
+    }
+
+    /** Does not wait: if the request is lost, the next poll does the same. */
+    private void requestFetch(NamespaceName namespace) {
+        var _ = AuditContext.outside(
+                () -> store.commit(Txn.when(List.of(Compare.exists(GitMark.of(namespace))), Fetch.request(namespace))));
+    }
+}

@@ -1,0 +1,232 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.GitMark;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.LargeChanges;
+import dev.roster.server.config.git.CommitReader.Difference;
+import dev.roster.server.config.git.Fetch.Cause;
+import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.AuditStamp;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.LargeTxn;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.InvalidCommandException;
+import dev.roster.server.store.Txn;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the branch of a namespace and publishes its head. May be used by any thread of any member; waits for the repository and the
+ * store.
+ *
+ * <p>What a fetch finds is stored only if source, applied commit and last fetch are as they were <em>before it began</em>. So a slow
+ * fetch never overwrites what a later one has found, even when the branch is forced back to where it was.
+ */
+public final class GitFetcher {
+    /** Each attempt fails only because another one has succeeded, or the source was set. */
+    private static final int MAX_ATTEMPTS = 4;
+    private static final Caller REPOSITORY = new Caller("(git)", Role.EDITOR, Caller.Means.NONE, "(git)", null);
+    private static final Logger log = LoggerFactory.getLogger(GitFetcher.class);
+
+    private final Store store;
+    private final GitAccess access;
+    private final ConfigReleases releases;
+    private final LargeChanges large;
+    private final AuditLog audit;
+    private final InstantSource clock;
+    private final GitMetrics metrics;
+
+    /**
+     * Makes it.
+     *
+     * @param random names what is put before a large transaction
+     */
+    public GitFetcher(Store store, GitAccess access, ConfigReleases releases, AuditLog audit, AuditStamp stamp,
+            LongSupplier random,
+            InstantSource clock, GitMetrics metrics) {
+        this.store = store;
+        this.access = access;
+        this.releases = releases;
+        this.large = new LargeChanges(new LargeTxn(store, random, GitKeys.PARTS), stamp);
+        this.audit = audit;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /**
+     * Fetches now. A repository that cannot be reached and a broken commit are no exceptions: {@link GitSources#get} tells of them.
+     *
+     * @param confirmed id of a commit that may replace and delete the items that are there, null for none
+     * @throws GitUnavailableException if this member is too busy
+     */
+    public void fetch(Caller caller, NamespaceName namespace, @Nullable String confirmed) {
+        if (confirmed == null) {
+            caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        } else {
+            caller.require(Role.ADMIN, Place.of(namespace));
+            if (!confirmed.matches("[0-9a-f]{40}")) {
+                throw new InvalidArgumentException("confirm", confirmed, "the id of a commit, all 40 digits");
+            }
+            AuditContext.note("commit " + confirmed, "unconfirmed", "confirmed");
+        }
+        fetch(namespace, confirmed);
+    }
+
+    void fetch(NamespaceName namespace, @Nullable String confirmed) {
+        String outcome = access.inTurn(namespace, () -> AuditContext.outside(
+                () -> OptimisticChange.byThePresent(store, MAX_ATTEMPTS,
+                        view -> new Attempt(view, namespace).make(confirmed))))
+                .orElseThrow(
+                        () -> new GitUnavailableException(namespace, "Other members fetch or push at the same time"));
+        metrics.countFetch(outcome);
+    }
+
+    private final class Attempt {
+        private final ReadView view;
+        private final NamespaceName namespace;
+        private final GitSource source;
+        private final List<Compare> unchanged;
+        private final @Nullable Failure lastFailure;
+
+        Attempt(ReadView view, NamespaceName namespace) {
+            this.view = view;
+            this.namespace = namespace;
+            this.source = GitSource.get(view, namespace);
+            this.unchanged = GitKeys.unchanged(view, GitMark.of(namespace), GitKeys.applied(namespace),
+                    GitKeys.fetch(namespace));
+            this.lastFailure = Fetch.find(view, namespace).map(Fetch::failure).orElse(null);
+        }
+
+        /** Returns the outcome as metrics name it, empty if somebody else was first. */
+        Optional<String> make(@Nullable String confirmed) {
+            try (Branch branch = access.fetch(namespace, source)) {
+                // The view from before may have been compacted while the repository took its time.
+                ReadView now = requireUnchanged(store.view());
+                Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
+                        .filter(one -> one.location().equals(source.location()));
+                Commit head = branch.head();
+                if (applied.isPresent() && applied.get().commit().id().equals(head.id())) {
+                    return end(null, "unchanged");
+                }
+                Difference difference = new CommitReader(now, namespace, branch).read(source.location());
+                if (applied.isEmpty() && !difference.losses().isEmpty() && !head.id().equals(confirmed)) {
+                    return fail(new Failure(Cause.UNCONFIRMED, head,
+                            "The commit replaces or deletes " + difference.losses().size()
+                                    + " of the items that are there",
+                            difference.losses()));
+                }
+                publish(head, difference);
+                return Optional.of("published");
+            } catch (FailedException e) {
+                return fail(e.failure());
+            } catch (OvertakenException e) {
+                return Optional.empty();
+            }
+        }
+
+        private ReadView requireUnchanged(ReadView now) {
+            if (!now.holds(unchanged)) {
+                throw new OvertakenException();
+            }
+            return now;
+        }
+
+        private void publish(Commit head, Difference difference) {
+            AuditContext.Act act = new AuditContext.Act(REPOSITORY, "config.publish-commit",
+                    Map.of("namespace", namespace.value(), "commit", head.id()), null);
+            try {
+                if (!AuditContext.during(act, () -> commit(head, difference))) {
+                    throw new OvertakenException();
+                }
+            } catch (MisplacedSecretException e) {
+                String path = difference.paths().getOrDefault(new ItemName(e.place().item()), e.place().item());
+                throw FailedException.refused(head, "A secret cannot be encrypted", List.of(Remark.of(path, e.flaw())));
+            } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
+                throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
+            }
+            audit.record(act, AuditLog.DONE);
+        }
+
+        private boolean commit(Commit head, Difference difference) {
+            List<Operation> further = new ArrayList<>(difference.tracking());
+            further.add(new PutKey(GitKeys.applied(namespace),
+                    new AppliedCommit(source.location(), head, clock.instant(), difference.notes()).toValue()));
+            further.add(ended(null));
+            if (difference.changes().isEmpty()) {
+                return propose(unchanged, further).succeeded();
+            }
+            // No user has a name with brackets, so an author cannot pass for one.
+            ChangePlan plan = new ChangePlan((head.author() + " (git)").strip(), difference.changes(), unchanged,
+                    _ -> further,
+                    ChangePlan.Size.PARTS);
+            releases.commitFetched(now -> {
+                requireUnchanged(now);
+                return plan;
+            }, this::propose);
+            return true;
+        }
+
+        private TxnResult propose(List<Compare> compares, List<Operation> operations) {
+            return large.commit(compares, operations, (_, _) -> {});
+        }
+
+        private Optional<String> fail(Failure failure) {
+            Optional<String> outcome = end(failure, failure.cause().name().toLowerCase(Locale.ROOT));
+            if (outcome.isPresent() && !failure.equals(lastFailure)) {
+                log.warn("Namespace {} keeps its items and does not get those of {}: {}", namespace,
+                        source.location().url(), failure.reason());
+            }
+            return outcome;
+        }
+
+        private Optional<String> end(@Nullable Failure failure, String outcome) {
+            return Outcome.await(store.commit(Txn.when(unchanged, ended(failure)))).succeeded()
+                    ? Optional.of(outcome)
+                    : Optional.empty();
+        }
+
+        private Operation ended(@Nullable Failure failure) {
+            return new PutKey(GitKeys.fetch(namespace),
+                    new Fetch(clock.instant(), view.revision().value(), failure).toValue());
+        }
+    }
+
+    /** Ends an attempt that another one has overtaken; never leaves this class. */
+    private static final class OvertakenException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        OvertakenException() {
+            super("overtaken", null, false, false);
+        }
+    }
+}

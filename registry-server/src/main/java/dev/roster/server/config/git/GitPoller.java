@@ -1,0 +1,102 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has the leader begin the fetches that are due. Two members that both take themselves for the leader only waste a fetch. */
+public final class GitPoller {
+    /** One turn is left for people. */
+    private static final int MAX_RUNNING = GitAccess.MAX_WORKING - 1;
+    /** Pause after a fetch of which nothing could be stored, so that it is still due. */
+    private static final Duration REST = Duration.ofSeconds(15);
+    private static final Logger log = LoggerFactory.getLogger(GitPoller.class);
+
+    private final Store store;
+    private final GitAccess access;
+    private final GitFetcher fetcher;
+    private final BooleanSupplier leads;
+    private final Executor threads;
+    private final InstantSource clock;
+    private final GitMetrics metrics;
+    private final Set<NamespaceName> running = ConcurrentHashMap.newKeySet();
+    private final Map<NamespaceName, Instant> resting = new ConcurrentHashMap<>();
+
+    /**
+     * Makes it; nothing happens until {@link #round} is called.
+     *
+     * @param threads run the fetches, so that a repository that hangs holds up no other
+     */
+    public GitPoller(Store store, GitAccess access, GitFetcher fetcher, BooleanSupplier leads, Executor threads,
+            InstantSource clock,
+            GitMetrics metrics) {
+        this.store = store;
+        this.access = access;
+        this.fetcher = fetcher;
+        this.leads = leads;
+        this.threads = threads;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /** Begins what is due, first what has waited longest. For one thread. */
+    public void round() {
+        Set<NamespaceName> busy = Set.copyOf(running);
+        ReadView view = store.view();
+        List<NamespaceName> following = GitKeys.following(view);
+        Map<NamespaceName, Fetch> last = new HashMap<>();
+        following.forEach(namespace -> Fetch.find(view, namespace).ifPresent(fetch -> last.put(namespace, fetch)));
+        metrics.show(following.size(), (int) last.values().stream().filter(fetch -> fetch.failure() != null).count());
+        access.keepOnly(following);
+        resting.values().removeIf(since -> hasPassed(REST, since));
+        if (!following.isEmpty() && leads.getAsBoolean()) {
+            following.stream()
+                    .filter(one -> !busy.contains(one) && !resting.containsKey(one) && isDue(view, one, last.get(one)))
+                    .sorted(Comparator.comparingLong(one -> last.containsKey(one) ? last.get(one).asOf() : 0))
+                    .limit((long) MAX_RUNNING - busy.size()).forEach(this::begin);
+        }
+    }
+
+    private boolean isDue(ReadView view, NamespaceName namespace, @Nullable Fetch last) {
+        return last == null || last.isOutdated(view, namespace)
+                || hasPassed(GitSource.get(view, namespace).settings().pollInterval(), last.at());
+    }
+
+    /** A time far ahead is of a clock that was wrong, and is not waited for. */
+    private boolean hasPassed(Duration pause, Instant since) {
+        return Duration.between(since, clock.instant()).abs().compareTo(pause) >= 0;
+    }
+
+    private void begin(NamespaceName namespace) {
+        running.add(namespace);
+        threads.execute(() -> {
+            try {
+                fetcher.fetch(namespace, null);
+            } catch (ConfigException e) {
+                log.debug("Namespace {} was not fetched: {}", namespace, e.getMessage());
+            } catch (RuntimeException e) {
+                // The edge of a thread.
+                resting.put(namespace, clock.instant());
+                metrics.countFetch("failed");
+                log.warn("The fetch of namespace {} has failed and is tried again", namespace, e);
+            } finally {
+                running.remove(namespace);
+            }
+        });
+    }
+}

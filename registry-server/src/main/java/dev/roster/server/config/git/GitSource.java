@@ -1,0 +1,119 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.NotFollowingException;
+import dev.roster.server.config.GitMark;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a namespace follows.
+ *
+ * @param publicKey of the deploy key, as a line of {@code authorized_keys}; empty for HTTP
+ * @param sealed the {@link GitCredentials} as a plain text with one encrypted secret, empty if there are none
+ * @param number 1 at first, and one more each time that it is set
+ */
+public record GitSource(Settings settings, String publicKey, boolean hasPassword, boolean hasWebhook, String sealed,
+        long number) {
+    private static final int VERSION = 1;
+
+    /** What becomes of changes that are made in Roster. The names are stored: add, never rename. */
+    public enum Edits {
+        REFUSE, COMMIT
+    }
+
+    /**
+     * What an admin says of it, apart from secrets.
+     *
+     * @param username for HTTP, empty if the host does not care
+     * @param hostKeys fingerprints of the keys that an SSH host may show; lines of {@code known_hosts} are turned into these
+     * @param pollInterval from one fetch to the next when no webhook calls
+     */
+    public record Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
+            Edits edits) {
+        private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+        private static final Duration MAX_INTERVAL = Duration.ofDays(1);
+        private static final int MAX_HOST_KEYS = 16;
+        private static final Pattern USERNAME = Pattern.compile("[^:\\p{C}]{0,128}");
+        private static final Pattern FINGERPRINT = Pattern.compile("SHA256:[A-Za-z0-9+/]{43}");
+        private static final Pattern KEY_LINE = Pattern
+                .compile("(?:[^@\\s]\\S* )?(?:ssh|ecdsa)-\\S+ (AAAA[A-Za-z0-9+/]{40,4096})=*(?: .*)?");
+
+        /** Refuses what cannot be with {@link InvalidArgumentException}. */
+        public Settings {
+            if (!USERNAME.matcher(username).matches()) {
+                throw new InvalidArgumentException("username", null, "at most 128 characters without a colon");
+            }
+            if (pollInterval.compareTo(MIN_INTERVAL) < 0 || pollInterval.compareTo(MAX_INTERVAL) > 0) {
+                throw new InvalidArgumentException("pollInterval", pollInterval, "5 seconds to 1 day");
+            }
+            InvalidArgumentException.checkRange("hostKeys", hostKeys.size(), 0, MAX_HOST_KEYS);
+            hostKeys = hostKeys.stream().map(Settings::fingerprint).distinct().toList();
+        }
+
+        private static String fingerprint(String key) {
+            if (FINGERPRINT.matcher(key).matches()) {
+                return key;
+            }
+            Matcher line = KEY_LINE.matcher(key);
+            if (!line.matches() || line.group(1).length() % 4 == 1) {
+                throw new InvalidArgumentException("hostKeys", key,
+                        "fingerprints that begin with SHA256:, or lines of known_hosts");
+            }
+            return "SHA256:" + Base64.getEncoder().withoutPadding()
+                    .encodeToString(sha256(Base64.getDecoder().decode(line.group(1))));
+        }
+
+        private static byte[] sha256(byte[] bytes) {
+            try {
+                return MessageDigest.getInstance("SHA-256").digest(bytes);
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("every Java platform has SHA-256", e);
+            }
+        }
+    }
+
+    static Optional<GitSource> find(ReadView view, NamespaceName namespace) {
+        return view.find(GitMark.of(namespace)).map(stored -> read(stored.value()));
+    }
+
+    static GitSource get(ReadView view, NamespaceName namespace) {
+        return find(view, namespace).orElseThrow(() -> new NotFollowingException(namespace));
+    }
+
+    GitLocation location() {
+        return settings.location;
+    }
+
+    GitSource withSealed(String other) {
+        return new GitSource(settings, publicKey, hasPassword, hasWebhook, other, number);
+    }
+
+    Value toValue() {
+        return location().write(new ValueWriter(VERSION)).text(settings.username).texts(settings.hostKeys)
+                .duration(settings.pollInterval).choice(settings.edits).text(publicKey).flag(hasPassword)
+                .flag(hasWebhook)
+                .text(sealed).number(number).toValue();
+    }
+
+    static GitSource read(Value value) {
+        ValueReader reader = new ValueReader(value, VERSION);
+        Settings settings = new Settings(GitLocation.read(reader), reader.text("username"), reader.texts("hostKeys"),
+                reader.duration("pollInterval"), reader.choice("edits", Edits.class));
+        GitSource source = new GitSource(settings, reader.text("publicKey"), reader.flag("hasPassword"),
+                reader.flag("hasWebhook"), reader.text("sealed"), reader.number("number"));
+        reader.end();
+        return source;
+    }
+}

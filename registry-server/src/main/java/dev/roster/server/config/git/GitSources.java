@@ -1,0 +1,204 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.GitMismatchException;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
+import dev.roster.server.config.ConfigException.NotFollowingException;
+import dev.roster.server.config.GitMark;
+import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Sets and shows what namespaces follow. Reaches no repository. May be used by any thread; changes wait for the store. */
+public final class GitSources {
+    /** Most namespaces that follow a repository: each has a clone on the disk, and is polled. */
+    private static final int MAX_SOURCES = 256;
+
+    private final Store store;
+    private final SecretVault vault;
+    private final Repositories repositories;
+
+    /**
+     * How a namespace stands.
+     *
+     * @param applied null until a commit is published
+     * @param files how many that commit has
+     * @param fetch the last one, null before the first
+     * @param isPending whether a fetch was asked for since then
+     */
+    public record Standing(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
+            boolean isPending) {}
+
+    /** Makes it, with the vault that encrypts credentials. */
+    public GitSources(Store store, SecretVault vault, Repositories repositories) {
+        this.store = store;
+        this.vault = vault;
+        this.repositories = repositories;
+    }
+
+    /**
+     * Tells how a namespace stands in this member's replica. Only those who may read all its items are told of files and messages.
+     *
+     * @throws NotFollowingException if it follows nothing
+     */
+    public Standing get(Caller caller, NamespaceName namespace) {
+        return find(caller, namespace).orElseThrow(() -> new NotFollowingException(namespace));
+    }
+
+    /** Tells the same, empty if it follows nothing. */
+    public Optional<Standing> find(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
+        boolean seesAll = caller.may(Role.READER, Place.every(Kind.ITEMS, namespace));
+        ReadView view = store.view();
+        AppliedCommit applied = AppliedCommit.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
+        Fetch fetch = Fetch.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
+        return GitSource.find(view, namespace).map(source -> new Standing(source, applied,
+                seesAll ? view.count(GitKeys.files(namespace)) : 0, fetch,
+                fetch == null || fetch.isOutdated(view, namespace)));
+    }
+
+    private static AppliedCommit bare(AppliedCommit applied) {
+        return new AppliedCommit(applied.location(), bare(applied.commit()), applied.at(), List.of());
+    }
+
+    private static Fetch bare(Fetch fetch) {
+        Failure failure = fetch.failure();
+        return failure == null || failure.commit() == null
+                ? fetch
+                : new Fetch(fetch.at(), fetch.asOf(),
+                        new Failure(failure.cause(), bare(failure.commit()),
+                                "Those who may read all items are told why", List.of()));
+    }
+
+    private static Commit bare(Commit commit) {
+        return new Commit(commit.id(), "", "");
+    }
+
+    /**
+     * Has a namespace follow a repository, and asks for a fetch. It is for admins of the whole cluster, since members call the URL.
+     *
+     * @param expectedNumber that of the source which the caller has seen, 0 for none
+     * @throws GitMismatchException if it has another
+     */
+    public void set(Caller caller, NamespaceName namespace, long expectedNumber, Settings settings,
+            GitCredentials.Update secrets) {
+        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        repositories.requireAllowed(settings.location());
+        change(namespace, view -> {
+            GitSource before = GitSource.find(view, namespace).orElse(null);
+            long number = before == null ? 0 : before.number();
+            if (number != expectedNumber) {
+                throw new GitMismatchException(namespace, number);
+            }
+            List<Compare> compares = new ArrayList<>(before == null ? requireFree(view, namespace) : List.of());
+            GitCredentials credentials = fitted(secrets.applyTo(kept(namespace, before, settings)),
+                    settings.location());
+            String publicKey = settings.location().usesSsh() ? repositories.publicKey(credentials.privateKey()) : "";
+            // An older member would take edits that the repository never sees.
+            Outcome.await(store.agreeOn(DataVersion.ORIGINS));
+            SecretVault.Sealed sealed = credentials.seal(vault, view, namespace);
+            GitSource next = new GitSource(settings, publicKey, !credentials.password().isEmpty(),
+                    !credentials.webhookSecret().isEmpty(), sealed.content(), number + 1);
+            AuditContext.note("repository of " + namespace, describe(before), describe(next));
+            compares.addAll(sealed.compares());
+            compares.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
+            return Txn.when(compares, new PutKey(GitMark.of(namespace), next.toValue()), Fetch.request(namespace));
+        });
+    }
+
+    /** Refuses a namespace in which commits could not be published, and returns what holds as long as they can. */
+    private static List<Compare> requireFree(ReadView view, NamespaceName namespace) {
+        if (view.count(GitMark.all()) >= MAX_SOURCES) {
+            throw new InvalidArgumentException("namespace", namespace,
+                    "one of the " + MAX_SOURCES + " that follow a repository already");
+        }
+        if (NamespaceRules.read(view, namespace).reviewRequired()) {
+            throw new InvalidArgumentException("namespace", namespace,
+                    "one that does not ask for review, which pushes would pass by: change its rules, and protect the branch");
+        }
+        if (view.count(GrayMark.all(namespace)) > 0) {
+            throw new InvalidArgumentException("namespace", namespace,
+                    "one without a gray release: promote or abort it first");
+        }
+        return List.of(NamespaceRules.unchanged(view, namespace),
+                new Compare(GrayMark.all(namespace), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null));
+    }
+
+    /** What was given for one URL is never shown to another. */
+    private GitCredentials kept(NamespaceName namespace, @Nullable GitSource before, Settings settings) {
+        if (before == null) {
+            return GitCredentials.NONE;
+        }
+        GitCredentials kept = GitCredentials.open(vault, namespace, before);
+        return before.location().url().equals(settings.location().url())
+                ? kept
+                : new GitCredentials("", "", kept.webhookSecret());
+    }
+
+    private GitCredentials fitted(GitCredentials given, GitLocation location) {
+        if (location.usesSsh() && !given.password().isEmpty()) {
+            throw new InvalidArgumentException("password", null, "none with SSH, which takes a deploy key");
+        }
+        if (!location.usesSsh() && !given.privateKey().isEmpty()) {
+            throw new InvalidArgumentException("privateKey", null, "none with HTTPS, which takes a password or token");
+        }
+        return location.usesSsh() && given.privateKey().isEmpty()
+                ? new GitCredentials("", repositories.newPrivateKey(), given.webhookSecret())
+                : given;
+    }
+
+    /**
+     * Ends the following. The items stay, and can be edited again; the credentials are gone.
+     *
+     * @throws NotFollowingException if it follows nothing
+     */
+    public void remove(Caller caller, NamespaceName namespace) {
+        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        change(namespace, view -> {
+            AuditContext.note("repository of " + namespace, describe(GitSource.get(view, namespace)), describe(null));
+            return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),
+                    new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
+                    new DeleteKeys(GitKeys.request(namespace)),
+                    new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
+        });
+    }
+
+    private void change(NamespaceName namespace, Function<ReadView, Txn> decision) {
+        if (OptimisticChange.byThePresent(store,
+                view -> Optional.of(Outcome.await(store.commit(decision.apply(view)))).filter(TxnResult::succeeded))
+                .isEmpty()) {
+            throw new GitUnavailableException(namespace, "Others change it at the same time");
+        }
+    }
+
+    private static String describe(@Nullable GitSource source) {
+        return source == null
+                ? "none"
+                : "%s, branch %s, folder /%s, edits %s".formatted(source.location().url(), source.location().branch(),
+                        source.location().folder(), source.settings().edits().name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.roster.server.config.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.roster.server.argument.NameForm;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.transfer.DocumentFile;
+import dev.roster.server.config.transfer.SearchPaths;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each file the name of an item. A <em>document</em> is YAML or properties where Config server looks for them; it gets the name
+ * that Roster's own clients ask for, such as {@code orders-dev}. Of several with one name, the one that Config server prefers gets it. All
+ * other files are called by their path, with dots for slashes.
+ */
+final class Layout {
+    /** Extensions of documents, the one that wins first. */
+    private static final List<String> EXTENSIONS = List.of("properties", "yml", "yaml");
+    private static final NameForm ITEM_NAME = NameForm.of("._-", 128);
+    private static final int MAX_READABLE_CHARACTERS = 100;
+    private static final int HASH_CHARACTERS = 8;
+    private static final Comparator<Claim> PREFERRED = Comparator.comparingInt((Claim claim) -> -claim.searchPath)
+            .thenComparing(Claim::isShared).thenComparingInt(Claim::extension).thenComparing(Claim::path);
+
+    private final List<SearchPaths> searchPaths;
+    private final String branch;
+
+    /**
+     * What a file becomes.
+     *
+     * @param format what its extension says
+     * @param wanted the name that it asks for as a document, null if it is none
+     */
+    record Slot(ItemName item, DocumentFormat format, @Nullable String wanted) {
+        boolean isDocument() {
+            return wanted != null;
+        }
+    }
+
+    /** The name that a document asks for, and what ranks it. The top folder is search path -1. */
+    private record Claim(String path, String name, int searchPath, boolean isShared, int extension) {}
+
+    Layout(GitLocation location) {
+        this.searchPaths = location.searchPaths().stream().map(SearchPaths::of).toList();
+        this.branch = location.branch();
+    }
+
+    /** Returns what each file becomes, by path. It depends on the paths alone, and not on their order. */
+    Map<String, Slot> of(Collection<String> paths) {
+        Map<String, Slot> slots = new HashMap<>();
+        Map<String, String> wanted = new HashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (Claim claim : paths.stream().flatMap(path -> claim(path).stream()).sorted(PREFERRED).toList()) {
+            wanted.put(claim.path, claim.name);
+            if (ITEM_NAME.accepts(claim.name) && taken.add(claim.name)) {
+                slots.put(claim.path, new Slot(new ItemName(claim.name), format(claim.path), claim.name));
+            }
+        }
+        for (String path : new TreeSet<>(paths)) {
+            slots.computeIfAbsent(path, _ -> new Slot(byPath(path, taken), format(path), wanted.get(path)));
+        }
+        return slots;
+    }
+
+    private Optional<Claim> claim(String path) {
+        int slash = path.lastIndexOf('/');
+        int dot = path.lastIndexOf('.');
+        int extension = EXTENSIONS.indexOf(path.substring(dot + 1));
+        if (dot <= slash || extension < 0) {
+            return Optional.empty();
+        }
+        String stem = path.substring(slash + 1, dot);
+        boolean isShared = stem.equals("application") || stem.startsWith("application-");
+        if (slash < 0) {
+            return Optional.of(new Claim(path, stem, -1, isShared, extension));
+        }
+        for (int i = searchPaths.size() - 1; i >= 0; i--) {
+            Optional<String> name = searchPaths.get(i).itemName(path.substring(0, slash), stem, branch);
+            if (name.isPresent()) {
+                return Optional.of(new Claim(path, name.get(), i, isShared, extension));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static DocumentFormat format(String path) {
+        return DocumentFile.of(path).map(DocumentFile::format).orElse(DocumentFormat.TEXT);
+    }
+
+    private static ItemName byPath(String path, Set<String> taken) {
+        String dotted = path.replace('/', '.');
+        String name = dotted;
+        for (int attempt = 0; !ITEM_NAME.accepts(name) || !taken.add(name); attempt++) {
+            String readable = dotted.substring(0, Math.min(dotted.length(), MAX_READABLE_CHARACTERS))
+                    .replaceAll("[^\\w.-]", "_");
+            String hash = UUID.nameUUIDFromBytes((attempt + "/" + path).getBytes(UTF_8)).toString().substring(0,
+                    HASH_CHARACTERS);
+            name = (readable + "-" + hash).replaceFirst("^[._-]+", "");
+        }
+        return new ItemName(name);
+    }
+}

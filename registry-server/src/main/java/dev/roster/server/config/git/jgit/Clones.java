@@ -1,0 +1,113 @@
+package dev.roster.server.config.git.jgit;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.GitCredentials;
+import dev.roster.server.config.git.GitLocation;
+import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.git.Repositories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.jgit.util.FileUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a bare clone without history for each namespace, so that a fetch brings only what has changed. A clone is only a cache: it is
+ * dropped when it has grown, and after any failure.
+ */
+public final class Clones implements Repositories {
+    /** A fetch adds two or three files, and nothing packs them together. */
+    private static final int MAX_FILES = 150;
+    private static final Logger log = LoggerFactory.getLogger(Clones.class);
+
+    private final Supplier<Path> directory;
+    private final RemoteRules rules;
+    private final ThreadFactory threads;
+    private final Map<NamespaceName, Path> clones = new ConcurrentHashMap<>();
+
+    /**
+     * Makes it.
+     *
+     * @param directory makes the folder for all clones when the first is needed
+     * @param threads talk to repositories; an interrupt must end their wait for a socket, as it does for virtual ones
+     */
+    public Clones(Supplier<Path> directory, RemoteRules rules, ThreadFactory threads) {
+        this.directory = directory;
+        this.rules = rules;
+        this.threads = threads;
+    }
+
+    @Override
+    public void requireAllowed(GitLocation location) {
+        if (!rules.allows(location.url())) {
+            throw new InvalidArgumentException("url", location.url(), rules.allowedUrls().isEmpty()
+                    ? "HTTPS or SSH; plain HTTP only where roster.git.allowed-urls names it"
+                    : "one that begins as roster.git.allowed-urls says: " + String.join(", ", rules.allowedUrls()));
+        }
+    }
+
+    @Override
+    public String newPrivateKey() {
+        return DeployKeys.generate();
+    }
+
+    @Override
+    public String publicKey(String privateKey) {
+        return DeployKeys.publicKey(privateKey);
+    }
+
+    @Override
+    public Repositories.Branch fetch(NamespaceName namespace, Settings settings, GitCredentials credentials) {
+        try {
+            return FetchedBranch.fetch(folder(namespace), new Remote(settings, credentials, rules, threads));
+        } catch (IOException e) {
+            forget(namespace);
+            throw FailedException.unreachable("The branch cannot be fetched: " + e.getMessage(), e);
+        }
+    }
+
+    private Path folder(NamespaceName namespace) throws IOException {
+        Path folder = clones.get(namespace);
+        if (folder == null || !Files.isDirectory(folder) || hasGrown(folder)) {
+            forget(namespace);
+            // A new name each time: a thread that was given up may still write to the old one.
+            folder = Files.createTempDirectory(directory.get(), namespace + "-");
+            clones.put(namespace, folder);
+        }
+        return folder;
+    }
+
+    private boolean hasGrown(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            LongSummaryStatistics sizes = files.mapToLong(file -> file.toFile().length()).summaryStatistics();
+            return sizes.getCount() > MAX_FILES || sizes.getSum() > 2 * rules.maxBytes();
+        }
+    }
+
+    @Override
+    public Set<NamespaceName> cached() {
+        return Set.copyOf(clones.keySet());
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        Path folder = clones.remove(namespace);
+        try {
+            if (folder != null) {
+                FileUtils.delete(folder.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING);
+            }
+        } catch (IOException e) {
+            log.warn("The clone in {} stays until the next start: {}", folder, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.roster.server.config.git.jgit;
+
+import dev.roster.server.config.git.GitCredentials;
+import dev.roster.server.config.git.GitSource.Settings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PublicKey;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.TrustManager;
+import org.apache.sshd.common.config.keys.KeyUtils;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.transport.CredentialsProvider;
+import org.eclipse.jgit.transport.SshTransport;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.TransportHttp;
+import org.eclipse.jgit.transport.URIish;
+import org.eclipse.jgit.transport.UsernamePasswordCredentialsProvider;
+import org.eclipse.jgit.transport.http.HttpConnection;
+import org.eclipse.jgit.transport.http.JDKHttpConnectionFactory;
+import org.eclipse.jgit.transport.sshd.ServerKeyDatabase;
+import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
+import org.eclipse.jgit.transport.sshd.SshdSessionFactoryBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** A repository as one source reaches it. Each conversation has a thread of its own, which is given up when its time is over. */
+record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, ThreadFactory threads) {
+
+    /** What is said over a connection. */
+    @FunctionalInterface
+    interface Conversation<T> {
+        T over(Transport transport) throws IOException;
+    }
+
+    String ref() {
+        return Constants.R_HEADS + settings.location().branch();
+    }
+
+    /** Has a conversation on behalf of a clone. Whatever fails is an {@link IOException} with words for a person. */
+    <T> T talk(Repository clone, Conversation<T> conversation) throws IOException {
+        FutureTask<T> task = new FutureTask<>(() -> connect(clone, conversation));
+        threads.newThread(task).start();
+        try {
+            return task.get(rules.timeout().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(explain(Objects.requireNonNullElse(e.getCause(), e)), e);
+        } catch (TimeoutException e) {
+            throw new IOException(
+                    "it takes longer than the " + rules.timeout().toSeconds() + " s of roster.git.timeout", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the member stops", e);
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    /** JGit says what it was doing; the first cause says what happened. */
+    private static String explain(Throwable failure) {
+        Throwable first = failure;
+        while (first.getCause() != null) {
+            first = first.getCause();
+        }
+        String said = Objects.requireNonNullElse(failure.getMessage(), "the connection has failed");
+        return first.getMessage() == null || said.contains(first.getMessage())
+                ? said
+                : said + ": " + first.getMessage();
+    }
+
+    private <T> T connect(Repository clone, Conversation<T> conversation) throws IOException, URISyntaxException {
+        rules.requireReachable(settings.location());
+        URIish uri = new URIish(settings.location().url());
+        return settings.location().usesSsh() ? bySsh(clone, uri, conversation) : byHttp(clone, uri, conversation);
+    }
+
+    private <T> T byHttp(Repository clone, URIish uri, Conversation<T> conversation) throws IOException {
+        try (TransportHttp transport = (TransportHttp) Transport.open(clone, uri)) {
+            transport.setHttpConnectionFactory(new SmartConnections(rules.trust().get()));
+            transport.setCredentialsProvider(new UsernamePasswordCredentialsProvider(
+                    settings.username().isEmpty() ? "git" : settings.username(), credentials.password()));
+            return conversation.over(transport);
+        }
+    }
+
+    private <T> T bySsh(Repository clone, URIish uri, Conversation<T> conversation) throws IOException {
+        HostKeys hostKeys = new HostKeys(settings.hostKeys());
+        KeyPair deployKey = DeployKeys.read(credentials.privateKey());
+        try (SshdSessionFactory sessions = new SshdSessionFactoryBuilder().setHomeDirectory(clone.getDirectory())
+                .setSshDirectory(clone.getDirectory()).setConfigStoreFactory((_, _, _) -> null)
+                .setConnectorFactory(null)
+                .setPreferredAuthentications("publickey").setDefaultKeysProvider(_ -> List.of(deployKey))
+                .setServerKeyDatabase((_, _) -> hostKeys).build(null);
+                SshTransport transport = (SshTransport) Transport.open(clone, uri)) {
+            transport.setSshSessionFactory(sessions);
+            transport.setCredentialsProvider(null);
+            return conversation.over(transport);
+        } catch (IOException e) {
+            String refused = hostKeys.refused;
+            throw refused == null
+                    ? e
+                    : new IOException("the host shows the key " + refused
+                            + ", which is not among the host keys. Add it if the owner of the host says that it is theirs");
+        }
+    }
+
+    /** Believes the keys that an admin has named, and none on first sight. */
+    private static final class HostKeys implements ServerKeyDatabase {
+        private final List<String> fingerprints;
+        private volatile @Nullable String refused;
+
+        HostKeys(List<String> fingerprints) {
+            this.fingerprints = fingerprints;
+        }
+
+        @Override
+        public List<PublicKey> lookup(String host, InetSocketAddress address,
+                ServerKeyDatabase.Configuration configuration) {
+            return List.of();
+        }
+
+        @Override
+        public boolean accept(String host, InetSocketAddress address, PublicKey key,
+                ServerKeyDatabase.Configuration configuration, CredentialsProvider provider) {
+            String fingerprint = KeyUtils.getFingerPrint(key);
+            boolean isKnown = fingerprints.contains(fingerprint);
+            refused = isKnown ? null : fingerprint + " (" + KeyUtils.getKeyType(key) + ")";
+            return isKnown;
+        }
+    }
+
+    /** Makes the requests of Git's smart protocol only. The dumb one has no bound, and follows pointers to other hosts. */
+    private static final class SmartConnections extends JDKHttpConnectionFactory {
+        private static final List<String> PATHS = List.of("/info/refs", "/git-upload-pack", "/git-receive-pack");
+
+        private final List<TrustManager> trust;
+
+        SmartConnections(List<TrustManager> trust) {
+            this.trust = trust;
+        }
+
+        @Override
+        public HttpConnection create(URL url, Proxy proxy) throws IOException {
+            if (PATHS.stream().noneMatch(url.getPath()::endsWith)) {
+                throw new IOException("the host does not speak Git's smart protocol at this URL");
+            }
+            HttpConnection connection = super.create(url, proxy);
+            if (!trust.isEmpty() && url.getProtocol().equals("https")) {
+                try {
+                    connection.configure(null, trust.toArray(TrustManager[]::new), null);
+                } catch (GeneralSecurityException e) {
+                    throw new IOException("roster.git.ssl-bundle cannot be used", e);
+                }
+            }
+            return connection;
+        }
+    }
+}

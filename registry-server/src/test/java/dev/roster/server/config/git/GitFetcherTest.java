@@ -1,0 +1,198 @@
+package dev.roster.server.config.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.roster.server.config.ConfigException.GitUnavailableException;
+import dev.roster.server.config.ConfigException.NotFollowingException;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.git.Fetch.Cause;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.GitSource.Edits;
+import dev.roster.server.config.git.jgit.Clones;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.fixture.git.GitHost;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyRange;
+import io.atomix.cluster.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class GitFetcherTest extends GitFixture {
+    /** A fetch asks what the host can do, then where the branch is, then for the pack. */
+    private static final int PACK = 3;
+
+    @Test
+    void publishesAllChangesOfACommitAtOneRevision() {
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1", "stock.yml", "a: 1", "same.yml", "a: 1"));
+
+        push(Map.of("orders.yml", "a: 2", "stock.yml", GitHost.DELETED, "mail/application-dev.properties", "a=3"));
+
+        assertThat(items()).isEqualTo(Map.of("orders", "a: 2", "same", "a: 1", "mail-dev", "a=3"));
+        assertThat(List.of(last("orders"), last("stock"), last("mail-dev")))
+                .extracting(ReleaseEntry::revision, ReleaseEntry::comment, ReleaseEntry::publishedBy)
+                .containsOnly(
+                        tuple(local.revision(), "Tune the shop (commit " + host.head() + ")", "orders-team (git)"));
+        assertThat(last("same").version()).isOne();
+        GitTree tree = GitTree.find(local.store.view(), HERE).orElseThrow();
+        assertThat(tree.folders()).containsExactly("", "mail");
+        assertThat(tree.item("stock.yml")).isEmpty();
+        assertThat(tree.item("mail/application-dev.properties")).contains(item("mail-dev"));
+    }
+
+    @Test
+    void namesEveryBrokenFileAndChangesNothingUntilTheyAreMended() {
+        String good = follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+
+        Failure failure = push(
+                Map.of("orders.yml", "a: 2", "stock.yml", "a: 1\nb: c: d\n", "mail.yml", GitHost.LINK + "orders.yml"));
+
+        assertThat(failure.faults()).extracting(Remark::file, Remark::line).containsExactly(tuple("mail.yml", 0),
+                tuple("stock.yml", 2));
+        assertThat(items()).isEqualTo(Map.of("orders", "a: 1"));
+        assertThat(standing().applied().commit().id()).isEqualTo(good);
+        assertThat(member.sources.get(Callers.reading(Kind.ITEMS, "orders"), HERE).toString()).doesNotContain("stock",
+                "Tune");
+        assertThat(push(Map.of("stock.yml", "b: c", "mail.yml", GitHost.DELETED))).isNull();
+        assertThat(items()).isEqualTo(Map.of("orders", "a: 2", "stock", "b: c"));
+    }
+
+    @Test
+    void keepsEveryTextAndLeavesOutTheRest() {
+        follow(Edits.REFUSE,
+                Map.of("orders.yml", "a: '{cipher}0af3'", "orders.properties", GitHost.LATIN_1 + "a=é", "nginx.conf",
+                        "x",
+                        "chart/templates/pod.yaml", "{{ if }}: a: b", "logo.png", "\0", ".github/ci.yml", "a: b: c"));
+
+        assertThat(items()).containsOnlyKeys("orders", "orders.yml", "nginx.conf", "chart.templates.pod.yaml")
+                .containsEntry("orders", "a=é");
+        assertThat(standing().applied().notes()).extracting(Remark::file).containsExactly("logo.png", "orders.yml");
+
+        push(Map.of("orders.properties", GitHost.DELETED));
+        assertThat(items()).doesNotContainKey("orders.yml").containsEntry("orders", "a: '{cipher}0af3'");
+    }
+
+    @Test
+    void refusesToSpoilAResourceThatWasGood() {
+        follow(Edits.REFUSE, Map.of("flags.json", "{}", "nginx.conf", "x"));
+
+        assertThat(push(Map.of("flags.json", "{", "nginx.conf", "\0")).faults()).extracting(Remark::file)
+                .containsExactly("flags.json", "nginx.conf");
+    }
+
+    @Test
+    void neverEmptiesANamespace() {
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+
+        assertThat(push(Map.of("orders.yml", GitHost.DELETED)).reason())
+                .isEqualTo("There is no text file in the branch");
+        set(settings(host.httpUrl(), "confg", Edits.REFUSE), KEPT);
+        assertThat(member.fetch().reason()).isEqualTo("There is no text file in the folder confg");
+        assertThat(items()).containsOnlyKeys("orders");
+    }
+
+    @Test
+    void replacesWhatWasThereOnlyByTheCommitThatAnAdminHasConfirmed() {
+        edit("orders", 0, "a: 0");
+        edit("own", 0, "a: 0");
+        set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+
+        Failure waiting = push(Map.of("orders.yml", "a: 1"));
+        assertThat(waiting.cause()).isEqualTo(Cause.UNCONFIRMED);
+        assertThat(waiting.faults()).extracting(Remark::file).containsExactly("orders", "own");
+
+        String later = host.commit(Map.of("orders.yml", "a: 2"));
+        member.fetcher.fetch(ADMIN, HERE, waiting.commit().id());
+        assertThatThrownBy(() -> member.fetcher.fetch(Callers.of(Role.EDITOR), HERE, later))
+                .isInstanceOf(ForbiddenException.class);
+        assertThat(items()).containsOnlyKeys("orders", "own");
+
+        member.fetcher.fetch(ADMIN, HERE, later);
+        assertThat(items()).isEqualTo(Map.of("orders", "a: 2"));
+    }
+
+    @Test
+    void encryptsSecretsOnceAndAdvancesOverCommitsThatChangeNoItem() {
+        follow(Edits.REFUSE, Map.of("db.yml", "password: '{secret}hunter2'"));
+
+        push(Map.of(".gitignore", "target"));
+
+        assertThat(items().get("db")).doesNotContain("hunter2");
+        assertThat(last("db").version()).isOne();
+        assertThat(standing().applied().commit().id()).isEqualTo(host.head());
+        assertThat(push(Map.of("db.yml", "a: 1\n# {secret}x")).faults()).extracting(Remark::file, Remark::line)
+                .containsExactly(tuple("db.yml", 2));
+    }
+
+    @Test
+    void aSlowFetchPublishesNoCommitThatWasForcedAwayMeanwhile() {
+        String first = follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        duringAnswer(PACK, () -> {
+            host.force("main", first);
+            new Member(RULES).fetch();
+        });
+
+        assertThat(push(Map.of("orders.yml", "a: 2"))).isNull();
+
+        assertThat(last("orders").version()).isOne();
+    }
+
+    @Test
+    void aSlowFetchPublishesNothingAfterTheFollowingHasEnded() {
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        duringAnswer(PACK, () -> member.sources.remove(ADMIN, HERE));
+
+        assertThatThrownBy(() -> push(Map.of("orders.yml", "a: 2"))).isInstanceOf(NotFollowingException.class);
+
+        assertThat(local.store.view().count(KeyRange.prefix("config/git/"))).isZero();
+        assertThat(edit("orders", 1, "a: 3").entry().version()).isEqualTo(2);
+    }
+
+    @Test
+    void theLeaderPollsWhenItIsDueAndLosesNoWebhookThatComesDuringAFetch() {
+        AtomicBoolean leads = new AtomicBoolean();
+        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, leads::get, Runnable::run,
+                local.clock, metrics);
+        set(settings(host.httpUrl(), "", Edits.REFUSE), new GitCredentials.Update(null, null, "sixteen characters"));
+        host.commit(Map.of("orders.yml", "a: 1"));
+        duringAnswer(PACK, () -> {
+            host.commit(Map.of("orders.yml", "a: 2"));
+            new GitWebhooks(local.store, vault, metrics).receive(HERE, new byte[0], null, "sixteen characters");
+        });
+        poller.round();
+        assertThat(items()).isEmpty();
+
+        leads.set(true);
+        poller.round();
+        poller.round();
+        assertThat(items()).containsEntry("orders", "a: 2");
+
+        host.commit(Map.of("orders.yml", "a: b: c"));
+        poller.round();
+        assertThat(standing().fetch().failure()).isNull();
+        local.pass(Duration.ofMinutes(1));
+        poller.round();
+        poller.round();
+        assertThat(meters.get("roster.git.failing").gauge().value()).isOne();
+        assertThat(meters.get("roster.git.fetches").tag("outcome", "refused").counter().count()).isOne();
+
+        member.sources.remove(ADMIN, HERE);
+        poller.round();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesThoseWhoseTurnDoesNotCome() {
+        GitAccess access = new GitAccess(new Clones(() -> directory, RULES, Thread::new), vault, Duration.ZERO);
+
+        assertThatThrownBy(() -> access.inTurn(HERE, () -> access.inTurn(HERE, () -> "twice")))
+                .isInstanceOf(GitUnavailableException.class);
+        assertThat(access.inTurn(HERE, () -> "free again")).isEqualTo("free again");
+    }
+}
