@@ -102,6 +102,9 @@ final class EditorPage {
         if (!ready) {
             return "editor.verdict.refused";
         }
+        if (situation.refusesEdits()) {
+            return "git.editor.verdict";
+        }
         if (situation.isOpen(Way.PUBLISH, Action.PUBLISH)) {
             return "editor.verdict.publish";
         }

@@ -5,6 +5,7 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.GitStatus;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
@@ -25,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param clients those who report that they follow the item
  * @param set the change set whose draft is edited; null if there is none, or it has ended
  * @param pending the other change sets of the namespace that have not ended
+ * @param git the repository that the namespace follows, null if there is none
  */
 record Situation(String name, @Nullable ConfigItem current, PublishRules rules, @Nullable GrayRelease release,
-        ItemClients clients, @Nullable ChangeSet set, List<ChangeSetSummary> pending) {
+        ItemClients clients, @Nullable ChangeSet set, List<ChangeSetSummary> pending, @Nullable GitStatus git) {
     /** As many as a namespace may have that have not ended. */
     private static final int MAX_SETS = 200;
     private static final int MAX_APPLICATIONS = 5;
@@ -59,7 +61,9 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
         return new Situation(item.name(), current,
                 api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", item.namespace()), PublishRules.class),
                 release, clients, pending.stream().anyMatch(each -> each.id() == setId) ? item.getSet(setId) : null,
-                pending.stream().filter(each -> each.id() != setId).toList());
+                pending.stream().filter(each -> each.id() != setId).toList(),
+                api.find(ApiCall.get("/namespaces/{namespace}/git", item.namespace()), GitStatus.class,
+                        "git-source-not-found").orElse(null));
     }
 
     /** The current version, 0 if there is none. */
@@ -122,6 +126,11 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
         return rules.reviewRequired() && release == null && set == null;
     }
 
+    /** Whether items are changed only in the repository that the namespace follows. */
+    public boolean refusesEdits() {
+        return git != null && git.edits() == GitStatus.Edits.REFUSE;
+    }
+
     boolean isOpen(@Nullable Way way, Action action) {
         return way != null && ways(action).contains(way) && obstacle(way) == null;
     }
@@ -133,7 +142,8 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
             String obstacle = obstacle(way);
             boolean afterReview = rules.reviewRequired() && (way == Way.SCHEDULE || way == Way.GRAY);
             String key = "way." + way + (afterReview ? ".reviewed" : "");
-            return new Offer(way, obstacle == null, way == chosen, obstacle == null ? key + ".hint" : obstacle,
+            return new Offer(way, obstacle == null, way == chosen && obstacle == null,
+                    obstacle == null ? key + ".hint" : obstacle,
                     way == Way.PUBLISH ? "way.now." + action : key + ".button");
         }).toList();
     }
@@ -156,6 +166,9 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
     }
 
     private @Nullable String obstacle(Way way) {
+        if (refusesEdits() || (git != null && way == Way.GRAY)) {
+            return "git.closed";
+        }
         if (way == Way.PUBLISH && rules.reviewRequired()) {
             return "way.closed.review";
         }

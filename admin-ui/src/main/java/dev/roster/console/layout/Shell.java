@@ -54,7 +54,7 @@ public final class Shell {
         /** Who runs. */
         SERVICES("s", true, "maintenance", "dependencies", "registration"),
         /** How they run. */
-        CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies"),
+        CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git"),
         /** What is not live for everybody yet. */
         CHANGES("h", true, "releases", "emergencies", "replace"),
         /** What programs agree upon. */

@@ -30,8 +30,11 @@ class ServerAwayTest {
     private static final String ITEM = """
             {"namespace": "default", "name": "orders", "format": "yaml", "content": "a: 1", "version": 1, "revision": 1,
             "contentHash": "0123456789ab", "publishedAt": "2026-11-21T09:00:00Z", "publishedBy": "orders-lead"}""";
+    private static final String NO_GIT = """
+            {"type": "https://roster.dev/problems/git-source-not-found", "title": "None", "status": 404, "detail": "None",
+             "instance": "/git", "code": "git-source-not-found", "requestId": "1", "violations": []}""";
     /** By the last part of the path. All else is an empty list. */
-    private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM,
+    private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "git", NO_GIT,
             "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\"}",
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",
             "clients",
@@ -120,8 +123,10 @@ class ServerAwayTest {
             if (!unanswered.equals(exchange.getRequestMethod() + " " + last)) {
                 byte[] body = ANSWERS.getOrDefault(last, "{\"revision\": 1, \"items\": []}")
                         .getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().set("Content-Type", "application/json");
-                exchange.sendResponseHeaders(200, body.length);
+                boolean found = !last.equals("git");
+                exchange.getResponseHeaders().set("Content-Type",
+                        found ? "application/json" : "application/problem+json");
+                exchange.sendResponseHeaders(found ? 200 : 404, body.length);
                 exchange.getResponseBody().write(body);
             }
         }

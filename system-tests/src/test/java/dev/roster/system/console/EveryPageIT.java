@@ -52,7 +52,8 @@ class EveryPageIT {
     /** What every namespace has, however empty it is. */
     private static final List<String> LISTS = List.of("", "/services", "/dependencies", "/maintenance", "/configs",
             "/effective",
-            "/compare", "/changes", "/emergencies", "/rules", "/coordination", "/keys", "/access", "/applications");
+            "/compare", "/changes", "/emergencies", "/rules", "/git", "/git/settings", "/coordination", "/keys",
+            "/access", "/applications");
 
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();

@@ -1,0 +1,95 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.fixture.git.GitHost;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class GitPagesTest extends ChangesTest {
+    private final GitHost host = new GitHost();
+
+    @AfterEach
+    void stop() {
+        send(here("/git").DELETE());
+        host.close();
+    }
+
+    private void follow(String edits) {
+        host.commit(Map.of("orders.yml", "a: 1\n"));
+        signInAsAdmin();
+        open("/git");
+        browser.click("Follow a repository");
+        push("Save and fetch", Map.of("url", host.httpUrl(), "edits", edits, "webhookSecret", "sixteen characters"));
+        push("Fetch now");
+    }
+
+    @Test
+    void asksBeforeItemsAreLostAndShowsTheCommitInTheirHistory() {
+        publish("own", "a: 0\n");
+        follow("REFUSE");
+        assertThat(shown("#failure")).contains("own is deleted");
+
+        push("Publish this commit");
+
+        assertThat(shown(".verdict")).isEqualTo("Up to date with main.");
+        open("/configs/orders/history");
+        assertThat(shown("main")).contains("orders-team (git)", "Tune the shop (commit " + host.head() + ")");
+    }
+
+    @Test
+    void tellsReadersWhyACommitWasRefused() {
+        follow("REFUSE");
+        String good = host.head();
+        host.commit(Map.of("orders.yml", "a: 1\nb: c: d\n"));
+        push("Fetch now");
+
+        signInAs("reader");
+        open("/git");
+
+        assertThat(shown("#failure")).contains(host.head().substring(0, 12), "orders.yml Line 2, column 5:");
+        assertThat(shown("#commit")).contains(good.substring(0, 12));
+        assertThat(shown("main")).doesNotContain("Fetch now", "Settings", "Stop following");
+    }
+
+    @Test
+    void keepsWhatWasTypedButNoSecret() {
+        follow("REFUSE");
+        browser.click("Settings");
+
+        push("Save and fetch", Map.of("branch", "no branch", "password", "the-token"));
+        assertThat(browser.status()).isEqualTo(400);
+        assertThat(browser.page().html()).contains("value=\"no branch\"", "Type the secrets again")
+                .doesNotContain("the-token");
+
+        push("Save and fetch", Map.of("branch", "main"));
+        assertThat(shown("#source")).contains("/git/webhook");
+    }
+
+    @Test
+    void theEditorOnlyChecksUntilTheFollowingIsStopped() {
+        follow("REFUSE");
+        open("/editor?item=orders");
+        push("Check and compare", Map.of("content", "a: 2\n"));
+        assertThat(shown("#git")).contains(host.httpUrl(), "Make the change there");
+        assertThat(browser.page().select("#go button")).isEmpty();
+
+        open("/git?stop=true");
+        push("Stop following");
+
+        assertThat(shown(".empty")).contains("follows no repository");
+    }
+
+    @Test
+    void theEditorPushesACommit() {
+        follow("COMMIT");
+        open("/editor?item=orders");
+        push("Check and compare", Map.of("content", "a: 2\n"));
+        assertThat(shown("#git")).contains("pushes a commit");
+
+        push("Publish 1 changed line");
+
+        assertThat(host.read("orders.yml")).isEqualTo("a: 2\n");
+    }
+}
