@@ -65,7 +65,7 @@ public abstract class ServerTest {
         // Only repositories that tests serve themselves: no example and no odd request makes the server call another host.
         registry.add("roster.git.allowed-urls", () -> "http://127.0.0.1:,ssh://git@127.0.0.1:");
         registry.add("roster.git.allowed-addresses", () -> "127.0.0.1");
-        registry.add("roster.protocol.enabled", () -> "etcd,eureka,config,consul,dns");
+        registry.add("roster.protocol.enabled", () -> "etcd,eureka,config,consul,dns,nacos,zookeeper,apollo");
         for (Protocol protocol : Protocol.values()) {
             registry.add("roster.protocol." + protocol.label() + ".port", () -> 0);
         }

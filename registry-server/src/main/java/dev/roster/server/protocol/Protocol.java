@@ -13,7 +13,13 @@ public enum Protocol {
     /** Consul's HTTP API. */
     CONSUL,
     /** DNS, with Consul's names. */
-    DNS;
+    DNS,
+    /** Nacos, by HTTP and gRPC. */
+    NACOS,
+    /** Apache ZooKeeper. */
+    ZOOKEEPER,
+    /** Apollo's meta and config service. */
+    APOLLO;
 
     /** Returns its name in settings, metrics and the audit log. */
     public String label() {

@@ -13,7 +13,6 @@ import java.net.URI;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ import org.springframework.validation.annotation.Validated;
  * Protocols of other systems, for their own clients.
  *
  * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd},
- *     {@code eureka}, {@code config}, {@code consul}, {@code dns}.
+ *     {@code eureka}, {@code config}, {@code consul}, {@code dns}, {@code nacos}, {@code zookeeper}, {@code apollo}.
  * @param portOffset Added to the port of each protocol, for several members on one machine.
  * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. Unless it is said,
  *     {@code server.address}; if that is all addresses, the host by which the other members know this one, or the name of the machine.
@@ -45,6 +44,9 @@ import org.springframework.validation.annotation.Validated;
  * @param config Clients of Spring Cloud Config.
  * @param consul Clients of Consul.
  * @param dns Resolvers that ask by DNS.
+ * @param nacos Clients of Nacos.
+ * @param zookeeper Clients of ZooKeeper.
+ * @param apollo Clients of Apollo.
  */
 @Validated
 @ConfigurationProperties("roster.protocol")
@@ -58,12 +60,13 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         @DefaultValue @Valid @NestedConfigurationProperty EurekaProperties eureka,
         @DefaultValue @Valid @NestedConfigurationProperty ConfigProperties config,
         @DefaultValue @Valid @NestedConfigurationProperty ConsulProperties consul,
-        @DefaultValue @Valid @NestedConfigurationProperty DnsProperties dns) {
+        @DefaultValue @Valid @NestedConfigurationProperty DnsProperties dns,
+        @DefaultValue @Valid @NestedConfigurationProperty NacosProperties nacos,
+        @DefaultValue @Valid @NestedConfigurationProperty ZooKeeperProperties zookeeper,
+        @DefaultValue @Valid @NestedConfigurationProperty ApolloProperties apollo) {
 
     /** Room for the largest answer, twice. */
     private static final DataSize MIN_MEMORY = DataSize.ofMegabytes(64);
-
-    private static final Set<String> NOT_BUILT = Set.of("nacos", "zookeeper", "apollo");
 
     public ProtocolProperties {
         enabled = enabled.stream().filter(name -> !name.isBlank()).toList();
@@ -128,6 +131,9 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
                 case CONFIG -> config;
                 case CONSUL -> consul;
                 case DNS -> dns;
+                case NACOS -> nacos;
+                case ZOOKEEPER -> zookeeper;
+                case APOLLO -> apollo;
             });
         }
         return protocols;
@@ -145,10 +151,8 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
 
     private static Protocol named(String name) {
         return Stream.of(Protocol.values()).filter(protocol -> protocol.label().equalsIgnoreCase(name)).findFirst()
-                .orElseThrow(() -> new StartRefusedException("roster.protocol.enabled names " + name + ", which "
-                        + (NOT_BUILT.contains(name)
-                                ? "this version does not speak yet."
-                                : "is no protocol that Roster knows."),
+                .orElseThrow(() -> new StartRefusedException(
+                        "roster.protocol.enabled names " + name + ", which is no protocol that Roster knows.",
                         "Name only these: "
                                 + Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(", "))
                                 + "."));
