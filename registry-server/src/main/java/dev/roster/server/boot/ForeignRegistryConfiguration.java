@@ -9,6 +9,7 @@ import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -24,8 +25,12 @@ class ForeignRegistryConfiguration {
     RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed,
             @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
         BooleanSupplier caughtUp = () -> seed.isSettled() && cluster.state().caughtUp();
+        // A virtual thread would keep its carrier from requests during a whole build. These threads end when they are idle.
+        Executor following = Executors
+                .newCachedThreadPool(Thread.ofPlatform().daemon().name("registry-index-", 0).factory());
         return new RegistryIndexes(
-                namespace -> new RegistryIndex(store, namespace, caughtUp, executor, System::nanoTime), meters);
+                namespace -> new RegistryIndex(store, namespace, caughtUp, following, executor, System::nanoTime),
+                meters);
     }
 
     @Bean

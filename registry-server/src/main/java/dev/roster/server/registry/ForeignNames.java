@@ -22,7 +22,7 @@ public final class ForeignNames {
 
     private ForeignNames() {}
 
-    /** Returns the name of a service. Names that differ only in case still do so afterwards, at most. */
+    /** Returns the name of a service. Its hash ignores case, so that it can be found in any case. */
     public static ServiceName service(String name) {
         return new ServiceName(ServiceName.FORM.accepts(name) ? name : readable(name) + hash(fold(name)));
     }

@@ -11,6 +11,7 @@ import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -150,7 +151,10 @@ final class InstanceRecord {
         String protocol = reader.text("protocol");
         Declared declared = new Declared(reader.text("service"), reader.text("id"), reader.text("host"), port(reader),
                 reader.texts("tags"), reader.textMap("metadata"));
-        return new Origin(protocol, declared, reader.textMap("details"), Set.copyOf(reader.texts("aliases")));
+        // The index keeps every instance, and all have the same few names of details.
+        Map<String, String> details = new HashMap<>();
+        reader.textMap("details").forEach((name, value) -> details.put(name.intern(), value));
+        return new Origin(protocol.intern(), declared, details, Set.copyOf(reader.texts("aliases")));
     }
 
     private static Stability stability(ValueReader reader) {

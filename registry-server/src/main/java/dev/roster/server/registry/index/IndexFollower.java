@@ -139,6 +139,7 @@ final class IndexFollower {
 
     private IndexState build(ReadView view) {
         IndexWriter writer = new IndexWriter(view.revision().value(), view.read(range, Integer.MAX_VALUE).keys(),
+                published,
                 nanoTime.getAsLong());
         reading = new Reading(writer, store.cursor(List.of(range), view.revision(), this::wake));
         builds.incrementAndGet();

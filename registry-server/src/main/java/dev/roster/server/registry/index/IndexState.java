@@ -2,9 +2,11 @@ package dev.roster.server.registry.index;
 
 import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceKey;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
@@ -42,6 +44,12 @@ record IndexState(long revision, long changedAt, long catalogChangedAt, long for
     /** Returns what all spellings of a service's name have in common. */
     static String folded(String name) {
         return ForeignNames.fold(ForeignNames.service(name).value());
+    }
+
+    Optional<RegisteredInstance> findInstance(InstanceKey key) {
+        return Optional.ofNullable(services.get(order(key.service())))
+                .filter(service -> service.key().equals(key.service()))
+                .flatMap(service -> service.findInstance(key.id()));
     }
 
     Stream<IndexedService> named(String name) {

@@ -44,18 +44,22 @@ final class IndexWriter {
     private long catalogChangedAt;
     private long forgottenAt;
 
-    /** Begins with the keys of a revision. Removals before it have left no trace, so everything counts as changed by it. */
-    IndexWriter(long revision, List<KeyValue> keys, long now) {
+    /**
+     * Begins with the keys of a revision. Removals before it have left no trace, so everything counts as changed by it.
+     *
+     * @param earlier what readers are given meanwhile, if anything. Its instances are used again, so that they are not in memory twice
+     */
+    IndexWriter(long revision, List<KeyValue> keys, @Nullable IndexState earlier, long now) {
         window = ChangeWindow.empty(revision == 0 ? null : now);
         changedAt = revision;
         catalogChangedAt = revision;
         forgottenAt = revision;
-        keys.forEach(stored -> index(revision, new KeyEvent(stored.key(), stored, null)));
+        keys.forEach(stored -> index(revision, new KeyEvent(stored.key(), stored, null), earlier));
     }
 
     void apply(long revision, KeyEvent event, long now) {
         KeyValue stored = event.current() == null ? event.previous() : event.current();
-        index(revision, event).ifPresent(
+        index(revision, event, null).ifPresent(
                 change -> window = window
                         .plus(new ChangeWindow.Entry(change, now, Objects.requireNonNull(stored).memoryBytes())));
     }
@@ -73,15 +77,21 @@ final class IndexWriter {
         return taken;
     }
 
-    private Optional<RecentChange> index(long revision, KeyEvent event) {
+    private Optional<RecentChange> index(long revision, KeyEvent event, @Nullable IndexState earlier) {
         try {
             RegistryChanges.decodeService(event).ifPresent(change -> define(revision, change));
-            return RegistryChanges.decodeInstance(event).flatMap(change -> replace(revision, change));
+            return RegistryChanges.decodeInstance(event)
+                    .flatMap(change -> replace(revision, earlier == null ? change : shared(change, earlier)));
         } catch (CorruptStateException e) {
             // One record must not take the whole namespace from its clients.
             log.error("The index leaves out {}, which cannot be read", event.key(), e);
             return Optional.empty();
         }
+    }
+
+    private static InstanceEvent shared(InstanceEvent event, IndexState earlier) {
+        return earlier.findInstance(event.key()).filter(known -> known.equals(event.instance()))
+                .map(known -> new InstanceEvent(known.key(), known)).orElse(event);
     }
 
     private void define(long revision, ServiceEvent event) {
@@ -91,10 +101,11 @@ final class IndexWriter {
     }
 
     private Optional<RecentChange> replace(long revision, InstanceEvent event) {
-        InstanceKey key = event.key();
+        RegisteredInstance instance = event.instance();
+        // The event has a copy of the key, which is not worth keeping.
+        InstanceKey key = instance == null ? event.key() : instance.key();
         IndexedService before = service(key.service());
         RegisteredInstance old = before.findInstance(key.id()).orElse(null);
-        RegisteredInstance instance = event.instance();
         IndexedService after = before.with(key.id(), instance, revision);
         put(before, after);
         replaceAliases(key, aliasesOf(old), aliasesOf(instance));

@@ -36,13 +36,21 @@ public final class RegistryIndex {
     private final Waiters waiters;
     private final IndexFollower follower;
 
+    /** Makes an index that does all its work by one executor. */
+    public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
+            LongSupplier nanoTime) {
+        this(store, namespace, caughtUp, executor, executor, nanoTime);
+    }
+
     /**
-     * Makes an index, which is built when it is first read. It ends with the store and the executor.
+     * Makes an index, which is built when it is first read. It ends with the store.
      *
      * @param caughtUp whether the replica has been complete once since the start
-     * @param executor follows the store, and completes each future that is not complete at once
+     * @param following follows the store, one task at a time; building a large index computes for seconds
+     * @param executor completes each future that is not complete at once
      */
-    public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
+    public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor following,
+            Executor executor,
             LongSupplier nanoTime) {
         this.store = store;
         this.namespace = namespace;
@@ -50,7 +58,7 @@ public final class RegistryIndex {
         this.executor = executor;
         this.nanoTime = nanoTime;
         this.waiters = new Waiters(executor);
-        this.follower = new IndexFollower(store, range, caughtUp, executor, nanoTime, waiters);
+        this.follower = new IndexFollower(store, range, caughtUp, following, nanoTime, waiters);
     }
 
     /** Waits for a snapshot, on a thread that may block. Throws the cause of a failure as it is. */

@@ -80,9 +80,7 @@ public final class RegistrySnapshot {
 
     /** Returns an instance, if it is registered. */
     public Optional<RegisteredInstance> findInstance(InstanceKey key) {
-        return Optional.ofNullable(state.services().get(IndexState.order(key.service())))
-                .filter(service -> service.key().equals(key.service()) && shows(service.key()))
-                .flatMap(service -> service.findInstance(key.id()));
+        return state.findInstance(key).filter(_ -> shows(key.service()));
     }
 
     /** Returns the instances whose origin has this protocol and exactly this alias, ordered by service and id. */

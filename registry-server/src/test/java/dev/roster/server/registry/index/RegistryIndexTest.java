@@ -196,6 +196,18 @@ class RegistryIndexTest {
     }
 
     @Test
+    void holdsNoInstanceTwiceWhileItIsBuiltAgain() {
+        InstanceKey key = register("orders", "a");
+        RegisteredInstance known = read().findInstance(key).orElseThrow();
+
+        register("orders", "b");
+        compact();
+
+        assertThat(read().changesWithin(WINDOW)).as("it was built again").isEmpty();
+        assertThat(read().findInstance(key)).containsSame(known);
+    }
+
+    @Test
     void neverTellsAnEarlierRevisionOfAServiceThatItHasForgotten() {
         long removed = catalog.deregister(EDITOR, register("orders", "a"));
         assertThat(read().changedAt("orders")).isEqualTo(removed);
