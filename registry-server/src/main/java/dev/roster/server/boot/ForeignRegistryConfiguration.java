@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** What the protocols share that serve the registry. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.DNS})
+@ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.DNS, Protocol.NACOS})
 class ForeignRegistryConfiguration {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -39,7 +39,7 @@ class ForeignRegistryConfiguration {
     }
 
     @Bean
-    @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL})
+    @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.NACOS})
     Ticker earlyAgreementTicker(Store store, ClusterView cluster) {
         return new Ticker("early-agreement-ticker", new EarlyAgreement(store, () -> cluster.state().isReady()), PAUSE);
     }

@@ -37,6 +37,13 @@ public final class Gate {
 
     private record Series(String operation, String outcome) {}
 
+    /**
+     * The namespace of a call, whose quotas it counts against.
+     *
+     * @param admitsAnonymous whether {@link AnonymousAccess} holds there as it does in the protocol's own
+     */
+    public record Scope(NamespaceName namespace, boolean admitsAnonymous) {}
+
     Gate(Protocol protocol, NamespaceName namespace, Gates.Parts parts, Semaphore threads) {
         this.protocol = protocol;
         this.namespace = namespace;
@@ -66,7 +73,14 @@ public final class Gate {
      */
     public <T> CompletableFuture<T> call(Operation operation, Peer peer, @Nullable Credentials credentials,
             Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
-        return new Passage<>(this, parts, operation, peer, target, work).begin(credentials);
+        return callIn(new Scope(namespace, true), operation, peer, credentials, target, work);
+    }
+
+    /** Makes a call in a namespace that the client has chosen. Its target says which, as {@code namespace}. */
+    public <T> CompletableFuture<T> callIn(Scope scope, Operation operation, Peer peer,
+            @Nullable Credentials credentials,
+            Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
+        return new Passage<>(this, parts, scope, operation, peer, target, work).begin(credentials);
     }
 
     /** Returns what the API would say of a failure, for the protocol to put in its words. One that nobody foresaw is logged. */

@@ -28,6 +28,7 @@ final class Passage<T> {
 
     private final Gate gate;
     private final Gates.Parts parts;
+    private final Gate.Scope scope;
     private final Operation operation;
     private final Peer peer;
     private final Supplier<Map<String, String>> target;
@@ -44,10 +45,12 @@ final class Passage<T> {
     private @Nullable Caller served;
     private AuditContext.@Nullable Act act;
 
-    Passage(Gate gate, Gates.Parts parts, Operation operation, Peer peer, Supplier<Map<String, String>> target,
+    Passage(Gate gate, Gates.Parts parts, Gate.Scope scope, Operation operation, Peer peer,
+            Supplier<Map<String, String>> target,
             Function<Caller, CompletableFuture<T>> work) {
         this.gate = gate;
         this.parts = parts;
+        this.scope = scope;
         this.operation = operation;
         this.peer = peer;
         this.target = target;
@@ -75,7 +78,8 @@ final class Passage<T> {
     }
 
     private void identify(@Nullable Credentials credentials) {
-        Optional<Known> known = parts.callers().find(peer, credentials, gate.namespace());
+        Optional<Known> known = parts.callers().find(peer, credentials,
+                scope.admitsAnonymous() ? scope.namespace() : gate.namespace());
         if (known.isPresent()) {
             admit(known.get(), credentials);
         } else if (credentials != null) {
@@ -122,10 +126,10 @@ final class Passage<T> {
         Caller caller = known.caller();
         takeShare(known.holder());
         if (operation.isLasting()) {
-            namespaceShare = parts.shares().namespaceStreams().take(gate.namespace());
+            namespaceShare = parts.shares().namespaceStreams().take(scope.namespace());
             parts.lasting().add(this, caller);
         } else if (!operation.isOpen()) {
-            namespaceShare = parts.shares().namespaceRequests().take(gate.namespace());
+            namespaceShare = parts.shares().namespaceRequests().take(scope.namespace());
         }
         if (operation.isBlocking()) {
             gate.onOwnThread(() -> step(() -> serve(caller)));
@@ -159,8 +163,8 @@ final class Passage<T> {
     }
 
     private void noteUse(Caller caller) {
-        if (caller.token() != null && caller.rights().allowSomewhere(operation.role(), gate.namespace(), null)) {
-            parts.uses().note(caller, operation.role(), operation.role() == Role.ADMIN ? null : gate.namespace());
+        if (caller.token() != null && caller.rights().allowSomewhere(operation.role(), scope.namespace(), null)) {
+            parts.uses().note(caller, operation.role(), operation.role() == Role.ADMIN ? null : scope.namespace());
         }
     }
 

@@ -13,6 +13,21 @@ interface Listening {
     /** Waits until a stop has ended all connections and freed the port, or the time is over. */
     void awaitStop(Duration patience) throws InterruptedException;
 
+    /** Two ports of one protocol. */
+    record Pair(Listening first, Listening second) implements Listening {
+        @Override
+        public void stop() {
+            first.stop();
+            second.stop();
+        }
+
+        @Override
+        public void awaitStop(Duration patience) throws InterruptedException {
+            first.awaitStop(patience);
+            second.awaitStop(patience);
+        }
+    }
+
     /** A port of gRPC and HTTP. */
     record ForCalls(Server server) implements Listening {
 

@@ -43,6 +43,11 @@ public final class Ports implements AutoCloseable {
     /** After which a connection of gRPC without calls is closed; its client connects again when it has one. */
     private static final Duration MAX_IDLE = Duration.ofMinutes(30);
 
+    /** How often a free port is drawn in the hope that its second one is free too. */
+    private static final int PAIR_ATTEMPTS = 50;
+
+    private static final int MAX_PORT = 65_535;
+
     private final Connections connections;
     private final @Nullable Supplier<SSLEngine> tls;
     private final EventLoopGroup loops;
@@ -97,7 +102,10 @@ public final class Ports implements AutoCloseable {
     public void open(Protocol protocol, Address address, List<Routes> all) throws IOException {
         List<Routes> routes = all.stream().filter(some -> some.protocol() == protocol).toList();
         Optional<Frames> frames = routes.stream().map(Routes::frames).filter(Objects::nonNull).findFirst();
-        open.put(protocol, frames.isPresent() ? openForFrames(address, frames.get()) : openForCalls(address, routes));
+        open.put(protocol,
+                frames.isPresent()
+                        ? openForFrames(address, frames.get())
+                        : openForCalls(address, routes, protocol.secondPortAbove()));
     }
 
     private Opened openForFrames(Address address, Frames frames) throws IOException {
@@ -105,10 +113,34 @@ public final class Ports implements AutoCloseable {
         return new Opened(port, address.url(port.open(address.socket)));
     }
 
-    private Opened openForCalls(Address address, List<Routes> routes) throws IOException {
+    private Opened openForCalls(Address address, List<Routes> routes, int secondAbove) throws IOException {
+        for (int attempt = 1;; attempt++) {
+            Server first = listen(address, address.socket.getPort(), routes);
+            int port = first.getPort();
+            Listening listening = new Listening.ForCalls(first);
+            if (secondAbove == 0) {
+                return new Opened(listening, address.url(port));
+            }
+            try {
+                Listening second = new Listening.ForCalls(listen(address, port + secondAbove, routes));
+                return new Opened(new Listening.Pair(listening, second), address.url(port));
+            } catch (IOException e) {
+                first.shutdownNow();
+                if (address.socket.getPort() != 0 || attempt == PAIR_ATTEMPTS) {
+                    throw new IOException("they also need port " + (port + secondAbove) + ", which is not free");
+                }
+            }
+        }
+    }
+
+    private Server listen(Address address, int port, List<Routes> routes) throws IOException {
+        if (port > MAX_PORT) {
+            throw new IOException("there is no port " + port);
+        }
         Negotiator negotiator = new Negotiator(connections, tls, Routes.handlerOf(routes), address);
         GrpcMemory memory = new GrpcMemory();
-        Server server = NettyServerBuilder.forAddress(address.socket, negotiator.asCredentials())
+        return NettyServerBuilder
+                .forAddress(new InetSocketAddress(address.socket.getAddress(), port), negotiator.asCredentials())
                 .channelType(NioServerSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops)
                 .directExecutor()
                 // For gRPC a connection of HTTP/1.1 never ends its handshake; the negotiator has a time of its own.
@@ -124,7 +156,6 @@ public final class Ports implements AutoCloseable {
                 .maxConnectionIdle(MAX_IDLE.toSeconds(), TimeUnit.SECONDS)
                 .addStreamTracerFactory(memory).intercept(memory)
                 .addServices(routes.stream().flatMap(some -> some.grpc().stream()).toList()).build().start();
-        return new Opened(new Listening.ForCalls(server), address.url(server.getPort()));
     }
 
     /** Returns where clients reach this member by a protocol, empty until it has listened. */

@@ -1,0 +1,48 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.nacos.Calls;
+import dev.roster.server.protocol.nacos.GrpcServices;
+import dev.roster.server.protocol.nacos.NacosError;
+import dev.roster.server.protocol.nacos.OpenApi;
+import dev.roster.server.protocol.nacos.ServerCalls;
+import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.protocol.port.Routes;
+import dev.roster.server.security.Tickets;
+import dev.roster.server.settings.ProtocolProperties;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The ports of Nacos, which serve every bean of the type {@link Calls}. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.NACOS)
+class NacosPortConfiguration {
+
+    @Bean
+    Tenants nacosTenants(Gates gates, ProtocolProperties protocols) {
+        return new Tenants(gates.of(Protocol.NACOS).namespace(), protocols.nacos().anonymousTenants());
+    }
+
+    @Bean
+    Calls nacosServerCalls(Tickets tickets, ClusterView cluster) {
+        return new ServerCalls(tickets, () -> cluster.state().isReady());
+    }
+
+    @Bean
+    Routes nacosRoutes(Gates gates, Tenants tenants, List<Calls> parts, ClusterView cluster, SecureRandom random) {
+        Gate gate = gates.of(Protocol.NACOS);
+        GrpcServices grpc = new GrpcServices(gate, tenants, parts, () -> cluster.state().caughtUp(), random);
+        return new Routes(Protocol.NACOS, grpc.definitions(), Map.of(OpenApi.ROOT, new OpenApi(gate, tenants, parts)));
+    }
+
+    @Bean
+    NacosError.Problems nacosProblems() {
+        return new NacosError.Problems();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.roster.server.protocol.nacos;
+
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemMapping;
+import dev.roster.server.web.ProblemReport;
+import dev.roster.server.web.ProblemTable;
+import java.time.Duration;
+import java.util.Objects;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A refusal for which Nacos has a code of its own. An ordinary answer, so it has no stack trace. */
+public final class NacosError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final ProblemKind kind;
+    private final int code;
+
+    /**
+     * Makes it.
+     *
+     * @param kind gives the status of HTTP
+     * @param code the {@code errorCode} of gRPC, or the {@code code} of the open API v2 and v3
+     */
+    public NacosError(ProblemKind kind, int code, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+        this.code = code;
+    }
+
+    /** Returns what a client of gRPC is told of any failure. */
+    static ObjectNode response(Throwable failure, ProblemReport problem) {
+        int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : status(problem);
+        return Json.object().put("resultCode", 500).put("errorCode", code).put("success", false).put("message",
+                message(problem));
+    }
+
+    /** Returns what a client of HTTP is told of any failure. */
+    static Reply reply(Throwable failure, ProblemReport problem, boolean enveloped) {
+        int status = status(problem);
+        int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : resultCode(status);
+        Reply reply = enveloped
+                ? Reply.json(Json.object().put("code", code).put("message", problem.kind().title()).put("data",
+                        message(problem))).withStatus(status)
+                : Reply.text(message(problem)).withStatus(status);
+        if (status != 503 && status != 429) {
+            return reply;
+        }
+        Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
+        return reply.withHeader("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
+    }
+
+    private static int status(ProblemReport problem) {
+        return switch (problem.kind()) {
+            // After which clients log in again.
+            case UNAUTHENTICATED -> 403;
+            // Proxies repeat a request after a 503.
+            case OUTCOME_UNKNOWN -> 500;
+            default -> problem.kind().status();
+        };
+    }
+
+    /** As in Nacos' {@code ErrorCode}. */
+    private static int resultCode(int status) {
+        return switch (status) {
+            case 400, 405, 413 -> 20_002;
+            case 403 -> 10_001;
+            case 404 -> 20_004;
+            case 409, 412 -> 20_005;
+            default -> 30_000;
+        };
+    }
+
+    private static String message(ProblemReport problem) {
+        return problem.detail()
+                + problem.violations().stream().filter(violation -> violation.value() != null).findFirst()
+                        .map(violation -> " (given: " + violation.value() + ")").orElse("");
+    }
+
+    /** Names these refusals in metrics and the audit log, where they are not to look like failures of the server. */
+    public static final class Problems implements ProblemMapping<NacosError> {
+        @Override
+        public Class<NacosError> family() {
+            return NacosError.class;
+        }
+
+        @Override
+        public ProblemReport report(NacosError error) {
+            return ProblemReport.of(error.kind, error.getMessage());
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.roster.server.protocol.nacos;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.security.Credentials;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Nacos' HTTP API: which call a request is, and its way through the gate. */
+public final class OpenApi implements HttpHandler {
+    /** What all paths begin with. */
+    public static final String ROOT = "/nacos";
+
+    private final Gate gate;
+    private final Tenants tenants;
+    private final Map<String, Call<Reply>> calls;
+
+    /** Makes it. */
+    public OpenApi(Gate gate, Tenants tenants, List<Calls> parts) {
+        this.gate = gate;
+        this.tenants = tenants;
+        this.calls = parts.stream().flatMap(part -> part.endpoints().stream())
+                .collect(Collectors.toMap(Call::name, call -> call));
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        String whole = exchange.path();
+        String path = whole.substring(ROOT.length(), whole.length() - (whole.endsWith("/") ? 1 : 0));
+        Call<Reply> call = calls.get(exchange.method() + ' ' + path);
+        if (call == null) {
+            notServed(path).send(exchange);
+            return;
+        }
+        var _ = completedFuture(call).thenCompose(_ -> pass(call, exchange))
+                .exceptionally(failure -> NacosError.reply(failure, gate.problem(failure), !path.startsWith("/v1/")))
+                .thenAccept(reply -> reply.send(exchange));
+    }
+
+    private Reply notServed(String path) {
+        String allowed = Stream.of("GET", "POST", "PUT", "PATCH", "DELETE")
+                .filter(method -> calls.containsKey(method + ' ' + path))
+                .collect(Collectors.joining(", "));
+        return allowed.isEmpty()
+                ? Reply.text("Roster does not serve this part of Nacos' API").withStatus(404)
+                : Reply.text("This path takes " + allowed).withStatus(405).withHeader("Allow", allowed);
+    }
+
+    private CompletableFuture<Reply> pass(Call<Reply> call, HttpExchange exchange) {
+        Fields fields = Fields.of(exchange);
+        Operation operation = call.operation().apply(fields);
+        Credentials credentials = operation.equals(ServerCalls.LOGIN)
+                ? password(fields)
+                : credentials(exchange, fields);
+        Request request = new Request(fields, call.tenant().apply(fields), tenants,
+                new Request.Source(exchange, null, credentials, exchange::header, ""));
+        CompletableFuture<Reply> reply = request.pass(gate, operation, caller -> call.work().apply(caller, request));
+        if (operation.isLasting()) {
+            exchange.onClose(() -> reply.cancel(false));
+        }
+        return reply;
+    }
+
+    private static @Nullable Credentials credentials(HttpExchange exchange, Fields fields) {
+        String token = fields.text("accessToken", Objects.requireNonNullElse(exchange.header("accessToken"), ""));
+        if (!token.isEmpty()) {
+            return new Credentials.Bearer(token);
+        }
+        return fields.has("password") ? password(fields) : exchange.credentials();
+    }
+
+    private static Credentials password(Fields fields) {
+        return new Credentials.Password(fields.text("username"), fields.text("password"));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.roster.server.protocol.nacos;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.security.Tickets;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Login, and the status that clients and probes wait for. */
+public final class ServerCalls implements Calls {
+    static final Operation LOGIN = Operation.read("login");
+
+    private static final Operation STATUS = Operation.read("status").open();
+
+    /** When clients log in again. A restart of all members ends every ticket, and older clients do not log in after a refusal. */
+    private static final int LOGIN_AGAIN_SECONDS = 30;
+
+    private final Tickets tickets;
+    private final BooleanSupplier ready;
+
+    /** Makes them, for a member that tells whether it is ready. */
+    public ServerCalls(Tickets tickets, BooleanSupplier ready) {
+        this.tickets = tickets;
+        this.ready = ready;
+    }
+
+    @Override
+    public List<Call<Reply>> endpoints() {
+        List<Call<Reply>> calls = new ArrayList<>();
+        for (String path : List.of("/v1/auth/login", "/v1/auth/users/login", "/v3/auth/user/login")) {
+            calls.add(Call.http("POST", path, LOGIN, (caller, request) -> completedFuture(login(caller, request))));
+        }
+        Map.of("/v1/console/health", Reply.text("OK"), "/v2/console/health", Reply.result("ok"), "/v3/admin/core/state",
+                Reply.result("ok"))
+                .forEach((path, well) -> {
+                    calls.add(status(path + "/liveness", () -> well));
+                    calls.add(status(path + "/readiness", () -> ifReady(well)));
+                });
+        calls.add(status("/v1/ns/operator/metrics", () -> Reply.json(state())));
+        calls.add(status("/v2/ns/operator/metrics", () -> Reply.result(state())));
+        return calls;
+    }
+
+    private Reply login(Caller caller, Request request) {
+        String token = switch (caller.means()) {
+            // It comes back as it is, so it keeps its limits and its end.
+            case TOKEN -> request.fields().text("password");
+            case NONE -> "security-is-off";
+            case PASSWORD, CERTIFICATE -> tickets.issue(caller);
+        };
+        return Reply.json(Json.object().put("accessToken", token).put("tokenTtl", LOGIN_AGAIN_SECONDS)
+                .put("globalAdmin", caller.may(Role.ADMIN, Place.EVERYWHERE)).put("username", caller.name()))
+                .withHeader("Cache-Control", "no-store");
+    }
+
+    private Reply ifReady(Reply well) {
+        if (!ready.getAsBoolean()) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member is not ready"));
+        }
+        return well;
+    }
+
+    private Map<String, String> state() {
+        return Map.of("status", ready.getAsBoolean() ? "UP" : "DOWN");
+    }
+
+    private static Call<Reply> status(String path, Supplier<Reply> reply) {
+        return Call.http("GET", path, STATUS, (_, _) -> completedFuture(reply.get()));
+    }
+}
