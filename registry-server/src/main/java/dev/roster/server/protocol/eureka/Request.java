@@ -7,6 +7,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.web.ProblemKind;
 import java.net.URLDecoder;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,10 +63,14 @@ record Request(HttpExchange exchange, List<String> segments) {
 
     /** Returns what the path names, for the audit log. */
     Map<String, String> target() {
-        String service = told(name().toLowerCase(Locale.ROOT));
-        return segments.size() == 2
-                ? Map.of("service", service)
-                : Map.of("service", service, "id", told(instance().id()));
+        Map<String, String> target = new HashMap<>(Map.of("service", told(name().toLowerCase(Locale.ROOT))));
+        if (segments.size() > 2) {
+            target.put("id", told(instance().id()));
+        }
+        if (shape().endsWith("/status")) {
+            target.put("query", told(exchange.rawQuery()));
+        }
+        return target;
     }
 
     private static String told(String name) {
