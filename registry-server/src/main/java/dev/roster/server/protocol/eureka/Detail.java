@@ -21,7 +21,7 @@ enum Detail {
     /** The port without TLS. */
     PORT("port", "7001"), PORT_ENABLED("portEnabled", "true"),
     /** The port with TLS. Callers prefer it if it is enabled. */
-    SECURE_PORT("securePort", "443"), SECURE_PORT_ENABLED("securePortEnabled", "false"),
+    SECURE_PORT("securePort", "7002"), SECURE_PORT_ENABLED("securePortEnabled", "false"),
     /** Where it runs. */
     COUNTRY("countryId", "1"), DATA_CENTER("dataCenter", "MyOwn"),
     /** The lease as it was asked for. */

@@ -97,9 +97,9 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
         Map<String, String> details = new HashMap<>();
         Detail.IP_ADDRESS.put(details, endpoint.host());
         Detail.PORT.put(details, endpoint.port());
+        Detail.SECURE_PORT.put(details, endpoint.port());
         if (endpoint.secure()) {
             Detail.PORT_ENABLED.put(details, false);
-            Detail.SECURE_PORT.put(details, endpoint.port());
             Detail.SECURE_PORT_ENABLED.put(details, true);
         }
         Duration ttl = instance.registration().ttl();
