@@ -72,6 +72,14 @@ final class Comparison {
                 text(ratio(name, Measured.EUREKA)), text(ratio(name, Measured.ETCD))));
     }
 
+    /** Prints the table of a run without etcd. */
+    void printBesideEureka(PrintStream out) {
+        out.println("| | Eureka | Roster | to Eureka |");
+        out.println("| --- | ---: | ---: | ---: |");
+        rows.forEach((name, row) -> out.printf("| %s | %s | %s | %s |%n", name, text(row.get(Measured.EUREKA)),
+                text(row.get(Measured.ROSTER)), text(ratio(name, Measured.EUREKA))));
+    }
+
     private static String text(OptionalDouble value) {
         return value.isEmpty() ? "" : text(Double.valueOf(value.getAsDouble()));
     }
