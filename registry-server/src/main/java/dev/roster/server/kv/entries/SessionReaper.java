@@ -6,6 +6,7 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,10 +40,11 @@ public final class SessionReaper {
     private final Layout layout;
     private final BiPredicate<String, String> healthy;
     private final Executor threads;
-    private final MeterRegistry meters;
+    private final Counter lapsed;
+    private final Counter failed;
 
-    /** The cause for each session that is to end. */
-    private final Map<String, String> doomed = new LinkedHashMap<>();
+    /** Sessions that are to end, each with what counts its cause. */
+    private final Map<String, Counter> doomed = new LinkedHashMap<>();
 
     /** Sessions with checks, in the order of their turns. */
     private final SequencedSet<String> checked = new LinkedHashSet<>();
@@ -56,7 +58,13 @@ public final class SessionReaper {
         this.layout = sessions.layout();
         this.healthy = healthy;
         this.threads = threads;
-        this.meters = meters;
+        this.lapsed = counter("ttl", meters);
+        this.failed = counter("check", meters);
+    }
+
+    private static Counter counter(String cause, MeterRegistry meters) {
+        return Counter.builder("roster.consul.sessions.invalidated")
+                .description("Sessions of Consul that this member has ended").tag("cause", cause).register(meters);
     }
 
     /** Does a round if this member leads. */
@@ -108,7 +116,7 @@ public final class SessionReaper {
             doomed.remove(id);
             checked.remove(id);
         } else if (view.find(layout.alive.key(id)).isEmpty()) {
-            doomed.put(id, "ttl");
+            doomed.put(id, lapsed);
         } else if (!terms.get().checks().isEmpty()) {
             checked.add(id);
         }
@@ -123,14 +131,14 @@ public final class SessionReaper {
             checked.addLast(id);
             termsOf(view, id)
                     .filter(terms -> !terms.checks().stream().allMatch(check -> healthy.test(terms.node(), check)))
-                    .ifPresent(_ -> doomed.putIfAbsent(id, "check"));
+                    .ifPresent(_ -> doomed.putIfAbsent(id, failed));
         }
     }
 
-    private void end(String id, String cause) {
+    private void end(String id, Counter cause) {
         try {
             if (AuditContext.outside(() -> sessions.end(id, (_, _) -> {}))) {
-                meters.counter("roster.consul.sessions.invalidated", "cause", cause).increment();
+                cause.increment();
             }
         } catch (StoreException e) {
             log.debug("Session {} is ended in a later round", id, e);
