@@ -40,8 +40,8 @@ class KeysController {
             @RequestParam(defaultValue = "") String key, @RequestParam(required = false) @Nullable Long revision,
             Rights rights, Roster roster, Api api, Model model, HttpServletResponse response) {
         rights.require(Role.READER, ns, Kind.KV, "");
-        View view = View.of(ns, query);
         List<KeyTreeSummary> trees = roster.keyTrees(ns).trees();
+        View view = View.of(ns, query.isEmpty() ? Map.of("tree", firstInUse(trees)) : query);
         KeyTreeSummary summary = trees.stream().filter(one -> one.name().equals(view.tree())).findFirst()
                 .orElseThrow(NoSuchPageException::new);
         Tree tree = new Tree(api, ns, view.tree());
@@ -71,6 +71,12 @@ class KeysController {
             }
         }
         return "console/keys/keys";
+    }
+
+    /** A team that has only keys of Consul would else create new ones where its applications do not look. */
+    static String firstInUse(List<KeyTreeSummary> trees) {
+        return trees.stream().filter(tree -> tree.writable() && tree.count() > 0).map(KeyTreeSummary::name).findFirst()
+                .orElse(Tree.OWN);
     }
 
     private static void choose(Tree tree, String key, @Nullable Long revision, boolean edits, Model model) {
