@@ -23,6 +23,9 @@ public final class Queries {
     /** Up to this part of a wait is added to it, so that clients that began together do not stay together. */
     private static final int JITTER_DIVISOR = 16;
 
+    /** How often a query that must be fresh looks whether this member has a leader: well within the shortest TTL of a session. */
+    private static final int LEADER_CHECK_SECONDS = 3;
+
     private final ReadFence fence;
     private final ClusterView cluster;
     private final Executor threads;
@@ -83,6 +86,10 @@ public final class Queries {
         return Duration.ofNanos(nanos + random.nextLong(nanos / JITTER_DIVISOR + 1));
     }
 
+    private boolean hasLeader() {
+        return cluster.state().leader() != null;
+    }
+
     /** Its looks follow one another: only the end of the awaited change begins the next. */
     private final class Query {
 
@@ -110,9 +117,22 @@ public final class Queries {
                     deadline.cancel(false);
                     stopWaiting();
                 });
+                if (linearizable) {
+                    watchLeader();
+                }
             }
             lookSoon(linearizable);
             return answer;
+        }
+
+        /** The holder of a lock waits on its key. On a member that is cut off it would never hear that the lock is lost. */
+        private void watchLeader() {
+            Future<?> checks = request.timer().scheduleWithFixedDelay(() -> {
+                if (!hasLeader()) {
+                    awaited.cancel(false);
+                }
+            }, LEADER_CHECK_SECONDS, LEADER_CHECK_SECONDS, TimeUnit.SECONDS);
+            var _ = answer.whenComplete((_, _) -> checks.cancel(false));
         }
 
         private void stopWaiting() {
@@ -142,7 +162,7 @@ public final class Queries {
                 change.cancel(false);
             }
             // A member that was cut off meanwhile must not say that nothing has changed.
-            var _ = change.whenComplete((_, _) -> lookSoon(linearizable && over));
+            var _ = change.whenComplete((_, _) -> lookSoon(linearizable && change.isCancelled()));
         }
 
         private boolean isNews(Reading reading) {
@@ -153,7 +173,7 @@ public final class Queries {
 
         private Reply withHeaders(Reading reading) {
             Reply reply = reading.reply.get().withHeader("X-Consul-Index", Long.toString(reading.toldIndex()))
-                    .withHeader("X-Consul-KnownLeader", Boolean.toString(cluster.state().leader() != null))
+                    .withHeader("X-Consul-KnownLeader", Boolean.toString(hasLeader()))
                     .withHeader("X-Consul-LastContact", "0");
             return reading.hash.isEmpty() ? reply : reply.withHeader("X-Consul-ContentHash", reading.hash);
         }
