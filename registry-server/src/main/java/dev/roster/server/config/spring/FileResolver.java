@@ -3,6 +3,7 @@ package dev.roster.server.config.spring;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
@@ -16,16 +17,32 @@ import org.springframework.boot.context.config.Profiles;
 /** Answers for every location while a {@link FileSearch} runs, so that no import leads anywhere but to its files. */
 final class FileResolver implements ConfigDataLocationResolver<FileResolver.File>, ConfigDataLoader<FileResolver.File> {
 
-    /** A file that exists. A search makes one object for each, so Boot loads it once, however imports lead in circles. */
+    /** A file that exists. Those of one path are equal, so Boot loads it once, however imports lead in circles. */
     static final class File extends ConfigDataResource {
         private final String path;
+        private final boolean ofProfile;
 
-        File(String path) {
+        File(String path, boolean ofProfile) {
             this.path = path;
+            this.ofProfile = ofProfile;
+        }
+
+        boolean isOfProfile() {
+            return ofProfile;
         }
 
         String path() {
             return path;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof File file && path.equals(file.path);
+        }
+
+        @Override
+        public int hashCode() {
+            return path.hashCode();
         }
 
         @Override

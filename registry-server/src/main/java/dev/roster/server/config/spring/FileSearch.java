@@ -20,6 +20,7 @@ import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigData.Option;
+import org.springframework.boot.context.config.ConfigData.Options;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.util.StringUtils;
@@ -41,7 +42,6 @@ public final class FileSearch {
     private final List<String> folders;
     private final List<String> names;
     private final List<String> profiles;
-    private final Map<String, File> found = new HashMap<>();
     private final Map<File, List<Taken>> read = new HashMap<>();
     private final List<Taken> loaded = new ArrayList<>();
     private final Budget budget = BootRun.budget(SpringStart.MAX_DOCUMENTS);
@@ -150,7 +150,7 @@ public final class FileSearch {
             return inFolder(path, suffix);
         }
         return tree.extensions().stream().filter(path::endsWith)
-                .flatMap(extension -> at(StringUtils.stripFilenameExtension(path) + suffix + extension));
+                .flatMap(extension -> at(StringUtils.stripFilenameExtension(path), suffix, extension));
     }
 
     /** A client that has no profile yet activates those of the files itself, and asks again. */
@@ -160,9 +160,9 @@ public final class FileSearch {
             sources.add(new DocumentSource(loaded.size(), taken.document(), budget));
             loaded.add(taken);
         }
-        return profiles.getFirst().equalsIgnoreCase("default")
-                ? new ConfigData(sources, Option.IGNORE_PROFILES)
-                : new ConfigData(sources);
+        Options options = file.isOfProfile() ? Options.of(Option.PROFILE_SPECIFIC) : Options.NONE;
+        return new ConfigData(sources,
+                _ -> profiles.getFirst().equalsIgnoreCase("default") ? options.with(Option.IGNORE_PROFILES) : options);
     }
 
     /** Returns all documents in Boot's order, the strongest first. A file that is found without a profile too has that place. */
@@ -206,14 +206,15 @@ public final class FileSearch {
 
     private Stream<File> inFolder(String folder, String suffix) {
         return names.stream().flatMap(
-                name -> tree.extensions().stream().flatMap(extension -> at(folder + name + suffix + extension)));
+                name -> tree.extensions().stream().flatMap(extension -> at(folder + name, suffix, extension)));
     }
 
-    private Stream<File> at(String path) {
+    private Stream<File> at(String stem, String suffix, String extension) {
         if (++tried > MAX_TRIED) {
             throw new IllegalArgumentException("folders, names and profiles make more than " + MAX_TRIED + " paths");
         }
-        return ask(() -> tree.find(path)).map(known -> found.computeIfAbsent(known, File::new)).stream();
+        return ask(() -> tree.find(stem + suffix + extension)).map(known -> new File(known, !suffix.isEmpty()))
+                .stream();
     }
 
     private static <T> T ask(Supplier<T> question) {

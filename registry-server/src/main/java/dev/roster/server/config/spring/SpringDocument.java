@@ -26,8 +26,8 @@ public record SpringDocument(Map<String, DocumentProperty> properties, Map<Strin
      * A value as the loader made it.
      *
      * @param value a text, a number or a boolean
-     * @param line where the value begins, from 1
-     * @param column column of that, from 1
+     * @param line where the value begins, from 1; 0 if the loader does not say
+     * @param column column of that, likewise
      */
     public record TypedValue(Object value, int line, int column) {}
 

@@ -93,7 +93,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
             case null, default -> String.valueOf(loaded);
         };
         return place == null
-                ? new TypedValue(value, 1, 1)
+                ? new TypedValue(value, 0, 0)
                 : new TypedValue(value, place.getLine() + 1, place.getColumn() + 1);
     }
 
@@ -124,7 +124,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
             @Nullable DocumentProperty key) {
         String text = loaded.value().toString();
         return key == null
-                ? new DocumentProperty(document, name, text, loaded.line(), loaded.column())
+                ? new DocumentProperty(document, name, text, Math.max(1, loaded.line()), Math.max(1, loaded.column()))
                 : new DocumentProperty(document, name, text, key.line(), key.column());
     }
 }

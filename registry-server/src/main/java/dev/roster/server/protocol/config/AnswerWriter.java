@@ -58,18 +58,20 @@ final class AnswerWriter {
         return out.text.toString().getBytes(UTF_8);
     }
 
+    /** Config server tells all profiles as one text. */
     private EnvironmentResponse environment() {
         ConfigEnvironment environment = reading.environment();
-        return new EnvironmentResponse(request.application(), request.query().profiles(),
+        return new EnvironmentResponse(request.application(), List.of(request.profiles()),
                 request.label().isEmpty() ? null : request.label(),
                 environment.version(), environment.state(), environment.sources().stream().map(this::source).toList());
     }
 
     private SourceResponse source(Source source) {
         Map<String, Object> values = new LinkedHashMap<>();
-        source.values().forEach((name, typed) -> values.put(name, request.form() == Form.ENVIRONMENT_V2
-                ? new ValueResponse(typed.value(), typed.line() + ":" + typed.column())
-                : typed.value()));
+        source.values()
+                .forEach((name, typed) -> values.put(name, request.form() == Form.ENVIRONMENT_V2 && typed.line() > 0
+                        ? new ValueResponse(typed.value(), typed.line() + ":" + typed.column())
+                        : typed.value()));
         return new SourceResponse(source.name(), values);
     }
 
@@ -83,7 +85,7 @@ final class AnswerWriter {
         return properties;
     }
 
-    /** A list comes whole from the strongest source that has it, even as an empty one. Lists stand last, as Config server has them. */
+    /** A list comes whole from the strongest source that has it, even as an empty one. Names with brackets stand last, as on Config server. */
     private static Map<String, Object> winners(ConfigEnvironment environment) {
         Map<String, Object> properties = new LinkedHashMap<>();
         Map<String, Map<String, Object>> lists = new LinkedHashMap<>();
@@ -94,6 +96,8 @@ final class AnswerWriter {
                 if (index.find()) {
                     own.computeIfAbsent(name.substring(0, index.start()), _ -> new LinkedHashMap<>()).put(name,
                             typed.value());
+                } else if (name.contains("[")) {
+                    own.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(name, typed.value());
                 } else {
                     properties.put(name, typed.value());
                     lists.remove(name);

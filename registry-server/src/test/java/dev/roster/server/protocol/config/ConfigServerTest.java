@@ -28,7 +28,7 @@ class ConfigServerTest extends ServerTest {
 
         HttpResponse<String> withOrigins = send(ask("/cs-forms/dev%2Ceu/main").header("Accept", V2));
         assertThat(withOrigins.headers().firstValue("Content-Type")).contains(V2);
-        assertThat(withOrigins.body()).contains("\"profiles\":[\"dev\",\"eu\"],\"label\":\"main\"",
+        assertThat(withOrigins.body()).contains("\"profiles\":[\"dev,eu\"],\"label\":\"main\"",
                 "\"cs.port\":{\"value\":80,\"origin\":\"2:9\"}");
         assertThat(body("/cs-forms/dev")).contains("\"label\":null", "\"cs.url\":\"http://x:${cs.port}\"");
         assertThat(body("/cs-forms-dev.json"))
