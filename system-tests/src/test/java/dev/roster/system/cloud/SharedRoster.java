@@ -12,8 +12,15 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public record SharedRoster(RosterProcess process, ProtocolPorts ports) implements AutoCloseable {
 
+    /** Of the values that a Config server encrypts. */
+    static final String ENCRYPT_KEY = "shared-by-tests";
+
     private static SharedRoster start() {
-        RosterProcessBuilder builder = RosterProcess.builder().property("roster.protocol.anonymous-role", "editor");
+        RosterProcessBuilder builder = RosterProcess.builder().property("roster.protocol.anonymous-role", "editor")
+                .property("roster.protocol.config.labels", "compared/1=compared")
+                .property("roster.protocol.config.encrypt-key", ENCRYPT_KEY)
+                .property("roster.git.allowed-urls", "http://127.0.0.1:")
+                .property("roster.git.allowed-addresses", "127.0.0.1");
         ProtocolPorts ports = ProtocolPorts.enable(builder);
         RosterProcess process = builder.build().start().awaitReady();
         // The process makes its client when first asked, which only one thread may do.

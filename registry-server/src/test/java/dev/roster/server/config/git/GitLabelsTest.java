@@ -1,0 +1,69 @@
+package dev.roster.server.config.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.effective.ConfigEnvironment;
+import dev.roster.server.config.effective.ConfigEnvironments;
+import dev.roster.server.config.effective.ConfigEnvironments.Reading;
+import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.EnvironmentQuery;
+import dev.roster.server.config.effective.Labels;
+import dev.roster.server.config.git.GitSource.Edits;
+import dev.roster.server.config.git.GitSource.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What clients of Spring Cloud Config read of namespaces that follow branches. */
+class GitLabelsTest extends GitFixture {
+
+    private final ConfigEnvironments environments = new ConfigEnvironments(local.store,
+            new EffectiveConfigs(local.store), new ConfigSecrets(vault),
+            new Labels(HERE, Map.of()), null);
+
+    @Test
+    void findsBranchesOfTheSameRepositoryAndFolderAndTheirCurrentCommits() {
+        String main = follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        String release = host.commit("release/1.2", Map.of("orders.yml", "a: 2"));
+        host.commit("develop", Map.of("other/orders.yml", "a: 3"));
+        followIn("staging", "release/1.2", "");
+        followIn("develop", "develop", "other");
+
+        assertThat(Stream.of("", "main", main, "release/1.2", release.substring(0, 7))
+                .map(label -> open(label).orElseThrow().environment().version()))
+                .containsExactly(main, main, main, release, release);
+        assertThat(List.of("master", "develop", "staging")).allMatch(label -> open(label).isEmpty());
+    }
+
+    @Test
+    void hasANewVersionWithEachCommitAndANewStateWithItsOwnFilesAlone() {
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        Reading first = open("").orElseThrow();
+        ConfigEnvironment before = first.environment();
+
+        assertThat(push(Map.of("stock.yml", "a: 1"))).isNull();
+        assertThat(first.basis().holdsFor(ADMIN)).isFalse();
+        assertThat(open("").orElseThrow().environment())
+                .isEqualTo(new ConfigEnvironment(host.head(), before.state(), before.sources()));
+
+        assertThat(push(Map.of("orders/application-dev.yml", "a: 2"))).isNull();
+        assertThat(open("").orElseThrow().environment().state()).isNotEqualTo(before.state());
+    }
+
+    private void followIn(String name, String branch, String folder) {
+        NamespaceName namespace = new NamespaceName(name);
+        member.sources.set(ADMIN, namespace, 0L,
+                new Settings(new GitLocation(host.httpUrl(), branch, folder, List.of()), "", List.of(), PATIENCE,
+                        Edits.REFUSE),
+                KEPT);
+        member.fetcher.fetch(ADMIN, namespace, null);
+    }
+
+    private Optional<Reading> open(String label) {
+        return environments.open(ADMIN, new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of(label)));
+    }
+}

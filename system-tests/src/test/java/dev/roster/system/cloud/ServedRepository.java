@@ -1,0 +1,78 @@
+package dev.roster.system.cloud;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.roster.server.config.git.jgit.NoMachineSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.api.errors.GitAPIException;
+import org.eclipse.jgit.transport.PacketLineOut;
+import org.eclipse.jgit.transport.RefAdvertiser.PacketLineOutRefAdvertiser;
+import org.eclipse.jgit.transport.UploadPack;
+
+/** A Git repository in a folder, which others fetch on loopback by Git's smart HTTP. */
+final class ServedRepository implements AutoCloseable {
+
+    private final Path folder;
+    private final Git git;
+    private final HttpServer http;
+
+    ServedRepository(Path folder) throws IOException, GitAPIException {
+        NoMachineSettings.install();
+        this.folder = folder;
+        this.git = Git.init().setDirectory(folder.toFile()).setInitialBranch("main").call();
+        this.http = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/config.git", this::answer);
+        http.start();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + http.getAddress().getPort() + "/config.git";
+    }
+
+    /** Commits texts by their paths to the current branch. */
+    void commit(Map<String, String> files) throws IOException, GitAPIException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = folder.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        git.add().addFilepattern(".").call();
+        git.commit().setCommitter("test", "").setMessage("Change the configuration").call();
+    }
+
+    /** Makes a branch, which is the current one from now on. */
+    void branch(String name) throws GitAPIException {
+        git.checkout().setCreateBranch(true).setName(name).call();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange; UploadPack sender = new UploadPack(git.getRepository())) {
+            sender.setBiDirectionalPipe(false);
+            sender.setExtraParameters(List.of("version=2"));
+            boolean begins = exchange.getRequestMethod().equals("GET");
+            exchange.getResponseHeaders().set("Content-Type",
+                    "application/x-git-upload-pack-" + (begins ? "advertisement" : "result"));
+            exchange.sendResponseHeaders(200, 0);
+            if (begins) {
+                sender.sendAdvertisedRefs(
+                        new PacketLineOutRefAdvertiser(new PacketLineOut(exchange.getResponseBody())));
+            } else {
+                boolean packed = exchange.getRequestHeaders().containsKey("Content-Encoding");
+                sender.upload(packed ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody(),
+                        exchange.getResponseBody(), null);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        http.stop(0);
+        git.close();
+    }
+}

@@ -1,0 +1,2 @@
+from: application-dev
+pool.size: 2

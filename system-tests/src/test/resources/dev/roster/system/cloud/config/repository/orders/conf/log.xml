@@ -1,0 +1,1 @@
+<log size="${pool.size}"/>

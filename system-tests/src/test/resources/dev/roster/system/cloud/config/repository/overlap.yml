@@ -1,0 +1,2 @@
+level.org.shop: debug
+level.org: info
