@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -253,6 +254,26 @@ public final class ServiceCatalog {
                 _ -> new DeleteKeys(RegistryKeys.of(instance)));
         abandon(removed.before().lease());
         return Objects.requireNonNull(removed.revision()).value();
+    }
+
+    /**
+     * Removes an instance if it is there and something holds of it at that moment.
+     *
+     * @param condition first asked of this member's replica, so a change that it has not seen yet may save the instance
+     */
+    public void deregisterIf(Caller caller, InstanceKey instance, Predicate<RegisteredInstance> condition) {
+        caller.require(Role.APPLICATION, instance.service().place());
+        try {
+            GuardedWrite.Changed changed = GuardedWrite.change(store, instance,
+                    seen -> condition.test(InstanceRecord.read(seen))
+                            ? new DeleteKeys(RegistryKeys.of(instance))
+                            : null);
+            if (changed.revision() != null) {
+                abandon(changed.before().lease());
+            }
+        } catch (InstanceNotFoundException e) {
+            log.debug("Instance {} is gone already", instance);
+        }
     }
 
     /** Returns an instance, if it is registered. */

@@ -112,6 +112,11 @@ public final class ClientConnection {
         peer.executor().execute(() -> whileOpen(() -> pushes.add(subject, latest)));
     }
 
+    /** Drops the push of a subject that has not had its turn. */
+    public void withdraw(Object subject) {
+        peer.executor().execute(() -> pushes.withdraw(subject));
+    }
+
     /** Has a task run once at its end, on the thread of the connection. */
     public void onEnd(Consumer<End> task) {
         var _ = ended.thenAcceptAsync(task, peer.executor());

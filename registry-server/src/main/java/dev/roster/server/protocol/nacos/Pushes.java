@@ -33,6 +33,10 @@ final class Pushes {
         flush();
     }
 
+    void withdraw(Object subject) {
+        due.remove(subject);
+    }
+
     void acknowledge(String id) {
         unacknowledged.values().removeIf(sent -> sent.id.equals(id));
         flush();

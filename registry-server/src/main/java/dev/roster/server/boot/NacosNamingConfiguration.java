@@ -1,0 +1,96 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.feed.Namespaces;
+import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.nacos.Calls;
+import dev.roster.server.protocol.nacos.NamespaceEndpoints;
+import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.protocol.nacos.naming.InstanceEndpoints;
+import dev.roster.server.protocol.nacos.naming.Lookups;
+import dev.roster.server.protocol.nacos.naming.NamingRpcs;
+import dev.roster.server.protocol.nacos.naming.Registrants;
+import dev.roster.server.protocol.nacos.naming.ServiceEndpoints;
+import dev.roster.server.protocol.nacos.naming.UdpSubscribers;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.index.RegistryIndexes;
+import dev.roster.server.security.Reauthorization;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Nacos' naming service. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.NACOS)
+class NacosNamingConfiguration {
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+
+    @Bean
+    Lookups nacosLookups(RegistryIndexes indexes, Namespaces namespaces) {
+        return new Lookups(indexes, namespaces);
+    }
+
+    @Bean
+    Registrants nacosRegistrants(ServiceCatalog catalog, Gates gates, MeterRegistry meters) {
+        return new Registrants(catalog, gates.of(Protocol.NACOS), Thread::startVirtualThread, meters);
+    }
+
+    /** Nothing is read from it. */
+    @Bean
+    DatagramChannel nacosPushChannel(ServerProperties server) throws IOException {
+        return DatagramChannel.open().bind(new InetSocketAddress(server.getAddress(), 0));
+    }
+
+    @Bean
+    UdpSubscribers nacosUdpSubscribers(Lookups lookups, Reauthorization reauthorization,
+            DatagramChannel nacosPushChannel) {
+        return new UdpSubscribers(lookups, reauthorization, nacosPushChannel::send, lane("nacos-udp"),
+                System::nanoTime);
+    }
+
+    @Bean
+    Ticker nacosNamingTicker(Registrants registrants, UdpSubscribers subscribers) {
+        return new Ticker("nacos-naming-ticker", () -> {
+            subscribers.sweep();
+            registrants.renew();
+        }, PAUSE);
+    }
+
+    @Bean
+    Calls nacosNamingRpcs(ServiceCatalog catalog, Registrants registrants, Lookups lookups) {
+        return new NamingRpcs(catalog, registrants, lookups);
+    }
+
+    @Bean
+    Calls nacosInstanceEndpoints(ServiceCatalog catalog, InstanceHealth health, Lookups lookups,
+            UdpSubscribers subscribers) {
+        return new InstanceEndpoints(catalog, health, lookups, subscribers);
+    }
+
+    @Bean
+    Calls nacosServiceEndpoints(ServiceDefinitions definitions, Lookups lookups) {
+        return new ServiceEndpoints(definitions, lookups);
+    }
+
+    @Bean
+    Calls nacosNamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
+        return new NamespaceEndpoints(namespaces, tenants);
+    }
+
+    /** Its thread ends when it is idle. Each subscription has one task in its queue at most, and subscriptions are bounded. */
+    private static Executor lane(String name) {
+        return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+}

@@ -1,0 +1,97 @@
+package dev.roster.server.protocol.nacos;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.Namespaces;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Namespaces in the open API. One of Roster exists while something is in it, so creating and deleting only check that nothing is left to do. */
+public final class NamespaceEndpoints implements Calls {
+    private static final Operation READ = Operation.read("namespace.list").blocking();
+    private static final Operation CHECK = Operation.read("namespace.check").blocking();
+
+    // Types of a namespace.
+    private static final int GLOBAL = 0;
+    private static final int CUSTOM = 2;
+
+    private static final int DOES_NOT_EXIST = 22_001;
+
+    private final Namespaces namespaces;
+    private final Tenants tenants;
+
+    /** Makes them. */
+    public NamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
+        this.namespaces = namespaces;
+        this.tenants = tenants;
+    }
+
+    @Override
+    public List<Call<Reply>> endpoints() {
+        List<Call<Reply>> calls = new ArrayList<>(
+                changes("/v1/console/namespaces", "customNamespaceId", Reply.json(true)));
+        calls.add(call("GET", "/v1/console/namespaces", READ,
+                (caller, _) -> Reply.json(Map.of("code", 200, "data", list(caller, "")))));
+        Map.of("/v2/console/namespace", "", "/v3/admin/core/namespace", Tenants.PUBLIC).forEach((path, publicId) -> {
+            calls.addAll(changes(path, "namespaceId", Reply.result(true)));
+            calls.add(call("GET", path + "/list", READ, (caller, _) -> Reply.result(list(caller, publicId))));
+            calls.add(call("GET", path, READ,
+                    (caller, request) -> Reply.result(get(caller, request.namespace(), publicId))));
+        });
+        return calls;
+    }
+
+    private List<Call<Reply>> changes(String path, String newId, Reply done) {
+        return List.of(call("POST", path, CHECK, (caller, request) -> {
+            caller.requireSomewhere(Role.EDITOR, request.namespace(), null);
+            return done;
+        }).withTenant(fields -> fields.required(newId)), call("DELETE", path, CHECK, (caller, request) -> {
+            requireEmpty(caller, request.namespace());
+            return done;
+        }).withTenant(fields -> fields.required("namespaceId")));
+    }
+
+    private void requireEmpty(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.EDITOR, namespace, null);
+        if (namespaces.list(caller).names().contains(namespace)) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
+                    "Namespace " + namespace + " ends with its last service, item and key: remove those"));
+        }
+    }
+
+    /** Leaves out those that no tenant leads to, such as one named {@code public}. */
+    private List<ObjectNode> list(Caller caller, String publicId) {
+        return namespaces.list(caller).names().stream()
+                .filter(name -> tenants.namespace(tenants.tenant(name)).equals(name))
+                .map(name -> json(name, publicId)).toList();
+    }
+
+    private ObjectNode get(Caller caller, NamespaceName namespace, String publicId) {
+        caller.requireSomewhere(Role.READER, namespace, null);
+        if (!namespaces.list(caller).names().contains(namespace)) {
+            throw new NacosError(ProblemKind.NOT_FOUND, DOES_NOT_EXIST, "Nothing is in the namespace " + namespace);
+        }
+        return json(namespace, publicId);
+    }
+
+    private ObjectNode json(NamespaceName namespace, String publicId) {
+        String tenant = tenants.tenant(namespace);
+        boolean isPublic = tenant.equals(Tenants.PUBLIC);
+        return Json.object().put("namespace", isPublic ? publicId : tenant).put("namespaceShowName", tenant).put("type",
+                isPublic ? GLOBAL : CUSTOM);
+    }
+
+    private static Call<Reply> call(String method, String path, Operation operation,
+            BiFunction<Caller, Request, Reply> work) {
+        return Call.http(method, path, operation, work.andThen(CompletableFuture::completedFuture));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.roster.server.protocol.nacos.naming;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.Namespaces;
+import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.registry.index.RegistryIndexes;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
+
+/** Answers questions for services from the index of their tenant. Thread-safe; never blocks. */
+public final class Lookups {
+    /** An index is kept until the member stops. */
+    private static final int MAX_TENANTS = 1024;
+
+    /** From so many on, only tenants that hold something get an index, so that made-up names keep no real one out. */
+    private static final int MAX_TENANTS_FOR_EMPTY = 256;
+
+    private static final int MAX_CACHED_CHARACTERS = 8 * 1024 * 1024;
+    private static final int POLL_MILLIS = 10_000;
+
+    /**
+     * Clients drop an answer whose {@code lastRefTime} is less than that of the one before, and clocks of members differ. So it is the
+     * revision, added to a time later than any that a client has heard from Nacos.
+     */
+    private static final long REF_TIME_BASE = 4_000_000_000_000L;
+
+    private final RegistryIndexes indexes;
+    private final Namespaces namespaces;
+    private final Set<NamespaceName> indexed = ConcurrentHashMap.newKeySet();
+
+    /** By identity: the index keeps the same object until the instance changes. */
+    private final Cache<RegisteredInstance, SerializedString> written = Caffeine.newBuilder().weakKeys()
+            .executor(Runnable::run)
+            .maximumWeight(MAX_CACHED_CHARACTERS)
+            .weigher((RegisteredInstance _, SerializedString json) -> json.charLength()).build();
+
+    /** Some of the names of a group's services, and how many it has. */
+    record Page(int count, List<String> names) {}
+
+    /** Makes it. */
+    public Lookups(RegistryIndexes indexes, Namespaces namespaces) {
+        this.indexes = indexes;
+        this.namespaces = namespaces;
+    }
+
+    RegistryIndex index(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        if (!indexed.contains(namespace)) {
+            int count = indexed.size();
+            if (count >= MAX_TENANTS
+                    || (count >= MAX_TENANTS_FOR_EMPTY && !namespaces.list(caller).names().contains(namespace))) {
+                throw new ProblemException(ProblemReport.of(ProblemKind.OVERLOADED,
+                        "This member has been asked for the services of " + count
+                                + " tenants since its start. It serves up to " + MAX_TENANTS
+                                + ", but no further empty ones"));
+            }
+            indexed.add(namespace);
+        }
+        return indexes.of(namespace);
+    }
+
+    CompletableFuture<RegistrySnapshot> current(Caller caller, Request request) {
+        return index(caller, request.namespace()).current(caller);
+    }
+
+    /** Returns Nacos' {@code ServiceInfo} as gRPC carries it. */
+    ObjectNode info(Query query, RegistrySnapshot snapshot) {
+        List<RegisteredInstance> enabled = query.instances(snapshot)
+                .filter(instance -> instance.status().isMeantToServe()).toList();
+        boolean protecting = protects(
+                query.find(snapshot).map(service -> service.definition().protectionThreshold()).orElse(0.0), enabled);
+        List<Object> hosts = new ArrayList<>();
+        for (RegisteredInstance instance : enabled) {
+            boolean healthy = instance.status().isHealthy();
+            if (protecting && !healthy) {
+                hosts.add(json(instance).put("healthy", true));
+            } else if (healthy || !query.healthyOnly()) {
+                hosts.add(new RawValue(written.get(instance, Lookups::write)));
+            }
+        }
+        return Json.object().put("name", query.service().name()).put("groupName", query.service().group())
+                .put("clusters", query.clusters())
+                .put("cacheMillis", POLL_MILLIS).putPOJO("hosts", hosts)
+                .put("lastRefTime", REF_TIME_BASE + snapshot.revision())
+                .put("checksum", "").put("allIPs", false).put("reachProtectionThreshold", protecting)
+                .put("valid", true);
+    }
+
+    /** Returns it as HTTP and UDP carry it: with the group in the name. */
+    ObjectNode groupedInfo(Query query, RegistrySnapshot snapshot) {
+        return info(query, snapshot).put("name", query.service().toString());
+    }
+
+    /** Looks at every service of the tenant, so it is not for the thread of a connection. */
+    CompletableFuture<Page> page(Caller caller, Request request) {
+        String group = request.fields().text("groupName", GroupedName.DEFAULT_GROUP);
+        long number = Math.max(1, request.fields().number("pageNo", 0, Integer.MAX_VALUE, 1));
+        int size = request.fields().number("pageSize", 0, Integer.MAX_VALUE, 20);
+        return current(caller, request).thenApply(snapshot -> {
+            List<String> names = snapshot.services().stream().map(GroupedName::of)
+                    .filter(name -> name.group().equals(group))
+                    .map(GroupedName::name).sorted().toList();
+            return new Page(names.size(), names.stream().skip((number - 1) * size).limit(size).toList());
+        });
+    }
+
+    static ObjectNode json(RegisteredInstance instance) {
+        return NacosInstance.shown(instance).json(!instance.registration().isPersistent());
+    }
+
+    /** Nacos counts only the clusters that were asked for, and protects at the threshold already. */
+    private static boolean protects(double threshold, List<RegisteredInstance> enabled) {
+        return threshold > 0 && !enabled.isEmpty()
+                && enabled.stream().filter(instance -> instance.status().isHealthy()).count() <= threshold
+                        * enabled.size();
+    }
+
+    private static SerializedString write(RegisteredInstance instance) {
+        return new SerializedString(new String(Json.bytes(json(instance)), StandardCharsets.UTF_8));
+    }
+}

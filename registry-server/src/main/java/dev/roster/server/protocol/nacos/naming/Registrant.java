@@ -1,0 +1,135 @@
+package dev.roster.server.protocol.nacos.naming;
+
+import dev.roster.server.protocol.nacos.ClientConnection;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.security.Caller;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The instances that one connection wants registered. Its client says each only once, so they are kept here to be restored.
+ *
+ * <p>Thread-safe; methods wait for the store. What is done to a service is done under its lock, and only while the connection is open. So
+ * once {@link #end} has had every lock, nothing is registered behind its back.
+ */
+final class Registrant {
+    /** About so many services of one connection are registered at the same time. */
+    private static final int LOCKS = 32;
+
+    private final ClientConnection connection;
+    private final ServiceCatalog catalog;
+    private final List<Lock> locks = Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
+    private final Map<ServiceKey, Map<InstanceKey, Held>> services = new ConcurrentHashMap<>();
+
+    /** An instance, and who has registered it. */
+    record Held(Registrant holder, Caller caller, InstanceKey key, NacosInstance instance) {}
+
+    Registrant(ClientConnection connection, ServiceCatalog catalog) {
+        this.connection = connection;
+        this.catalog = catalog;
+    }
+
+    ClientConnection connection() {
+        return connection;
+    }
+
+    Stream<Held> held() {
+        return services.values().stream().flatMap(instances -> instances.values().stream());
+    }
+
+    /** Registers instances in place of those that the connection had of their service. */
+    void replace(Caller caller, ServiceKey service, List<NacosInstance> instances) {
+        Map<InstanceKey, Held> wanted = new LinkedHashMap<>();
+        for (NacosInstance instance : instances) {
+            // Refuses the whole batch if one is out of bounds.
+            var _ = instance.connected(connection.id(), null);
+            InstanceKey key = instance.address().key(service);
+            wanted.put(key, new Held(this, caller, key, instance));
+        }
+        locked(service, present -> {
+            for (Held held : wanted.values()) {
+                // A client sends the whole batch to add or remove one instance.
+                if (wanted.size() == 1 || !held.equals(present.get(held.key))) {
+                    register(held);
+                    Held before = present.put(held.key, held);
+                    connection.peer().hold(held.instance.bytes() - (before == null ? 0 : before.instance.bytes()));
+                }
+            }
+            forget(present, key -> !wanted.containsKey(key)).forEach(this::remove);
+        });
+    }
+
+    /** Removes what the connection has of a service. If it has nothing, it means what it had before it reconnected. */
+    void deregister(Caller caller, InstanceKey named) {
+        locked(named.service(), present -> {
+            if (present.isEmpty()) {
+                catalog.deregisterIf(caller, named, instance -> !NacosInstance.connection(instance).isEmpty());
+            }
+            forget(present, _ -> true).forEach(this::remove);
+        });
+    }
+
+    /** Registers an instance again whose record is gone, if it is still wanted. */
+    void restore(Held held) {
+        locked(held.key.service(), present -> {
+            if (held.equals(present.get(held.key))) {
+                register(held);
+            }
+        });
+    }
+
+    /** After a reset the records stay for their time to live, within which the client registers them at another member. */
+    void end(ClientConnection.End end) {
+        locks.forEach(Lock::lock);
+        List<Held> all = services.values().stream().flatMap(present -> forget(present, _ -> true).stream()).toList();
+        locks.forEach(Lock::unlock);
+        if (end == ClientConnection.End.CLIENT_GONE) {
+            all.forEach(this::remove);
+        }
+    }
+
+    private void locked(ServiceKey service, Consumer<Map<InstanceKey, Held>> change) {
+        Lock lock = locks.get(Math.floorMod(service.hashCode(), LOCKS));
+        lock.lock();
+        try {
+            if (!connection.isOpen()) {
+                throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT, "The connection has ended"));
+            }
+            change.accept(services.computeIfAbsent(service, _ -> new ConcurrentHashMap<>()));
+        } finally {
+            services.remove(service, Map.of());
+            lock.unlock();
+        }
+    }
+
+    /** Comes before the removal: what is no longer renewed lapses, even if the store refuses now. */
+    private List<Held> forget(Map<InstanceKey, Held> present, Predicate<InstanceKey> which) {
+        List<Held> forgotten = present.values().stream().filter(held -> which.test(held.key)).toList();
+        for (Held held : forgotten) {
+            present.remove(held.key);
+            connection.peer().release(held.instance.bytes());
+        }
+        return forgotten;
+    }
+
+    private void register(Held held) {
+        catalog.merge(held.caller, held.key, present -> held.instance.connected(connection.id(), present));
+    }
+
+    private void remove(Held held) {
+        catalog.deregisterIf(held.caller, held.key,
+                instance -> NacosInstance.connection(instance).equals(connection.id()));
+    }
+}

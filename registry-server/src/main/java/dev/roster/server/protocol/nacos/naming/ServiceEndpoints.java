@@ -1,0 +1,129 @@
+package dev.roster.server.protocol.nacos.naming;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.nacos.Call;
+import dev.roster.server.protocol.nacos.Calls;
+import dev.roster.server.protocol.nacos.Fields;
+import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.NacosError;
+import dev.roster.server.protocol.nacos.Reply;
+import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.registry.ServiceDefinition;
+import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.index.IndexedService;
+import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Services in the open API. What Nacos says of one is in its definition. */
+public final class ServiceEndpoints implements Calls {
+    static final Operation LIST = Operation.read("service.list").blocking();
+
+    private static final Operation DEFINE = Operation.audited("service.define", "service.define").blocking();
+    private static final Operation REMOVE = Operation.audited("service.remove", "service.undefine").blocking();
+
+    private static final int ALREADY_EXISTS = 21_007;
+    private static final int DOES_NOT_EXIST = 21_008;
+    private static final int NOT_DELETED = 21_009;
+
+    private final ServiceDefinitions definitions;
+    private final Lookups lookups;
+
+    /** Makes them. */
+    public ServiceEndpoints(ServiceDefinitions definitions, Lookups lookups) {
+        this.definitions = definitions;
+        this.lookups = lookups;
+    }
+
+    @Override
+    public List<Call<Reply>> endpoints() {
+        List<Call<Reply>> calls = new ArrayList<>();
+        for (Generation api : Generation.FULL) {
+            calls.add(api.change("POST", "/service", DEFINE, this::create));
+            calls.add(api.change("PUT", "/service", DEFINE, this::update));
+            calls.add(api.change("DELETE", "/service", REMOVE, this::remove));
+            calls.add(api.call("GET", "/service", Operation.read("service.get"), this::get));
+        }
+        Map.of(Generation.V1, "doms", Generation.V2, "services")
+                .forEach((api, field) -> calls.add(api.call("GET", "/service/list", LIST,
+                        (caller, request) -> lookups.page(caller, request).thenApply(
+                                page -> Json.object().put("count", page.count()).putPOJO(field, page.names())))));
+        return calls;
+    }
+
+    private void create(Caller caller, Request request) {
+        Query query = Query.read(caller, request);
+        if (findToChange(caller, query).isPresent()) {
+            throw new NacosError(ProblemKind.INVALID_ARGUMENT, ALREADY_EXISTS,
+                    "Service " + query.service() + " already exists");
+        }
+        boolean persistent = !request.fields().flag("ephemeral", false);
+        define(caller, query, request.fields(), new ServiceDefinition(0, null, persistent, Map.of(), Map.of()));
+    }
+
+    private void update(Caller caller, Request request) {
+        Query query = Query.read(caller, request);
+        define(caller, query, request.fields(),
+                findToChange(caller, query).orElseThrow(() -> missing(query)).definition());
+    }
+
+    private void define(Caller caller, Query query, Fields fields, ServiceDefinition before) {
+        String selector = fields.object("selector").text("type", "none");
+        if (!selector.equals("none")) {
+            throw new InvalidArgumentException("selector", selector, "the type none: Roster has no CMDB to select by");
+        }
+        Map<String, String> metadata = new HashMap<>(
+                fields.has("metadata") ? fields.map("metadata") : before.metadata());
+        metadata.put(GroupedName.ENTRY, query.service().toString());
+        definitions.define(caller, query.key(),
+                new ServiceDefinition(fields.decimal("protectThreshold", 0, 1, before.protectionThreshold()),
+                        before.owner(), before.persistent(), metadata, before.selectors(), before.slowStart(),
+                        before.flapping()));
+    }
+
+    private void remove(Caller caller, Request request) {
+        Query query = Query.read(caller, request);
+        if (findToChange(caller, query).orElseThrow(() -> missing(query)).hasInstances()) {
+            throw new NacosError(ProblemKind.INVALID_ARGUMENT, NOT_DELETED,
+                    "Service " + query.service() + " has instances: deregister them first");
+        }
+        definitions.remove(caller, query.key());
+    }
+
+    private CompletableFuture<ObjectNode> get(Caller caller, Request request) {
+        Query query = Query.read(caller, request);
+        String tenant = request.tenant().isEmpty() ? Tenants.PUBLIC : request.tenant();
+        return lookups.current(caller, request).thenApply(snapshot -> {
+            ServiceDefinition definition = query.find(snapshot).orElseThrow(() -> missing(query)).definition();
+            Map<String, String> metadata = new TreeMap<>(definition.metadata());
+            metadata.remove(GroupedName.ENTRY);
+            // Tenant and name have other fields from one generation to the next.
+            return Json.object().put("namespaceId", tenant).put("namespace", tenant)
+                    .put("groupName", query.service().group())
+                    .put("name", query.service().name()).put("serviceName", query.service().name())
+                    .put("ephemeral", !definition.persistent())
+                    .put("protectThreshold", definition.protectionThreshold()).putPOJO("metadata", metadata)
+                    .putPOJO("selector", Map.of("type", "none"));
+        });
+    }
+
+    private Optional<IndexedService> findToChange(Caller caller, Query query) {
+        caller.require(Role.EDITOR, query.key().place());
+        return query.find(RegistryIndex.await(lookups.index(caller, query.key().namespace()).linearizable(caller)));
+    }
+
+    private static NacosError missing(Query query) {
+        return new NacosError(ProblemKind.SERVICE_NOT_FOUND, DOES_NOT_EXIST, "There is no service " + query.service());
+    }
+}
