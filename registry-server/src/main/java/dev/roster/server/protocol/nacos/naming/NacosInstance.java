@@ -128,7 +128,8 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
     static Registration updated(RegisteredInstance present, Fields update) {
         Origin origin = present.origin(PROTOCOL);
         if (origin == null) {
-            throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT, "Instance " + present.key() + " is not of Nacos; override it in Roster's console or API"));
+            throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
+                    "Instance " + present.key() + " is not of Nacos; override it in Roster's console or API"));
         }
         NacosInstance before = registered(present);
         Map<String, String> details = new HashMap<>(origin.details());
