@@ -33,6 +33,17 @@ public final class FreePorts {
         throw new IllegalStateException("no free port between " + FIRST + " and " + LAST + " on loopback");
     }
 
+    /** Returns a port above which another is free, as {@code roster.protocol.nacos.port} needs it at a distance of 1000. */
+    public static int nextPair(int distance) {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            int second = next() + distance;
+            if (second < LAST && isFree(second) && GIVEN.add(second)) {
+                return second - distance;
+            }
+        }
+        throw new IllegalStateException("no two free ports " + distance + " apart on loopback");
+    }
+
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -3,14 +3,20 @@ package dev.roster.system.cloud;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcessBuilder;
 
-/** Where one member serves the clients of Eureka, Config server, Consul and DNS. */
-public record ProtocolPorts(int eureka, int config, int consul, int dns) {
+/** Where one member serves the clients of other systems. */
+public record ProtocolPorts(int eureka, int config, int consul, int dns, int nacos) {
 
-    /** Switches the four protocols on, at free ports. */
+    /** Switches the protocols on, at free ports. */
     static ProtocolPorts enable(RosterProcessBuilder member) {
-        member.property("roster.protocol.enabled", "eureka,config,consul,dns");
+        member.property("roster.protocol.enabled", "eureka,config,consul,dns,nacos");
         return new ProtocolPorts(draw(member, "eureka"), draw(member, "config"), draw(member, "consul"),
-                draw(member, "dns"));
+                draw(member, "dns"), drawForNacos(member));
+    }
+
+    private static int drawForNacos(RosterProcessBuilder member) {
+        int port = FreePorts.nextPair(1000);
+        member.property("roster.protocol.nacos.port", Integer.toString(port));
+        return port;
     }
 
     private static int draw(RosterProcessBuilder member, String protocol) {
