@@ -87,8 +87,4 @@ final class NodeKeys {
     KeyRange line() {
         return KeyRange.prefix(own + "line/");
     }
-
-    Key inLine(long writer) {
-        return Key.of(own + "line/" + Long.toHexString(writer));
-    }
 }

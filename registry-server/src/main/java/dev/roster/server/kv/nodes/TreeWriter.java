@@ -3,6 +3,7 @@ package dev.roster.server.kv.nodes;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyException;
 import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.WriterLine;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Operation;
@@ -82,7 +83,7 @@ final class TreeWriter {
         this.store = store;
         this.keys = keys;
         this.quota = quota;
-        this.line = new WriterLine(store, keys, id);
+        this.line = new WriterLine(store, keys.line(), id);
         this.clock = clock;
         this.executor = executor;
         this.conflicts = Counter.builder("roster.kv.nodes.conflicts")

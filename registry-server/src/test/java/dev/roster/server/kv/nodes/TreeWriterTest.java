@@ -95,7 +95,7 @@ class TreeWriterTest extends NodesFixture {
 
     @Test
     void waitsInLineAndPassesAMemberThatHasDiedThere() {
-        Outcome.await(store.commit(Txn.of(new PutKey(KEYS.inLine(99), Value.EMPTY))));
+        Outcome.await(store.commit(Txn.of(new PutKey(KEYS.line().from().concat(Key.of("dead")), Value.EMPTY))));
 
         make(set("/a", "1"));
 

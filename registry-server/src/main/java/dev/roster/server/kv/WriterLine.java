@@ -1,4 +1,4 @@
-package dev.roster.server.kv.nodes;
+package dev.roster.server.kv;
 
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets the members write in turns when they get in each other's way. The leader learns first of each commit, so under load it would
- * win every race for the head. A member that loses one therefore enters a line, and all let the first in
- * line go ahead. This is for fairness alone: the compare of the head keeps the tree correct whoever writes.
+ * win every race. A member that loses one therefore enters a line, and all let the first in
+ * line go ahead. This is for fairness alone: compares keep the tree correct whoever writes.
  */
-final class WriterLine {
+public final class WriterLine {
 
     /** For how long the line may stand still before the first is taken for dead. One that is not enters again. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -36,14 +36,15 @@ final class WriterLine {
     private final KeyRange line;
     private final Key own;
 
-    WriterLine(Store store, NodeKeys keys, long writer) {
+    /** @param line a prefix, below which each member that waits has a key */
+    public WriterLine(Store store, KeyRange line, long writer) {
         this.store = store;
-        this.line = keys.line();
-        this.own = keys.inLine(writer);
+        this.line = line;
+        this.own = line.from().concat(Key.of(Long.toHexString(writer)));
     }
 
     /** Waits until nobody is ahead of this member, and returns the view that shows it. */
-    ReadView awaitTurn() {
+    public ReadView awaitTurn() {
         while (true) {
             ReadView view = store.view();
             Key first = view.read(line, Integer.MAX_VALUE).keys().stream().min(Comparator.comparing(KeyValue::created))
@@ -59,14 +60,28 @@ final class WriterLine {
         }
     }
 
+    /** Waits for those who are in the line now, without entering it, so that the line ends with the conflicts. Returns the view then. */
+    public ReadView giveWay() {
+        ReadView view = store.view();
+        if (view.find(own).isPresent()) {
+            return awaitTurn();
+        }
+        for (KeyValue other : view.read(line, Integer.MAX_VALUE).keys()) {
+            if (!leavesInTime(other.key(), view.revision())) {
+                Outcome.await(store.commit(Txn.of(new DeleteKeys(other.key()))));
+            }
+        }
+        return store.view();
+    }
+
     /** Puts this member in the line; one that is in it keeps its place. */
-    void enter() {
+    public void enter() {
         // The deletion finds nothing. It makes a full store take the transaction, so that room can still be made.
         Outcome.await(store.commit(Txn.of(new DeleteKeys(line.from()), new PutKey(own, Value.EMPTY))));
     }
 
     /** Returns how this member leaves the line, if it is in it. */
-    Optional<Operation> leave(ReadView view) {
+    public Optional<Operation> leave(ReadView view) {
         return view.find(own).map(_ -> new DeleteKeys(own).withoutPrevious());
     }
 
