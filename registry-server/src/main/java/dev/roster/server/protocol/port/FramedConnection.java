@@ -9,6 +9,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +26,6 @@ import org.slf4j.LoggerFactory;
  * on, or memory is short. Public methods may be called by any thread; all state belongs to the thread of the connection.
  */
 public final class FramedConnection {
-
-    /** Most messages that are worked on at once. Other connections of the thread get their turn after so many. */
-    static final int MAX_PENDING = 16;
 
     private static final Logger log = LoggerFactory.getLogger(FramedConnection.class);
 
@@ -42,13 +44,20 @@ public final class FramedConnection {
     }
 
     void begin() {
-        channel.pipeline().addLast(new Reader(frames.accept().apply(this)));
+        // What is sent in one turn of the thread leaves by one call of the system.
+        channel.pipeline().addLast(new FlushConsolidationHandler(frames.window(), true),
+                new Reader(frames.accept().apply(this)));
         restartTimeout();
     }
 
     /** Returns the client. */
     public Peer peer() {
         return connection;
+    }
+
+    /** Tells whether the client has read most of what was sent. */
+    public boolean isWritable() {
+        return channel.isWritable();
     }
 
     /** Sends a message behind its length. Its memory counts until it has left. */
@@ -98,6 +107,7 @@ public final class FramedConnection {
         private final Frames.Handler handler;
         private boolean inputEnded;
         private boolean resuming;
+        private boolean first = true;
 
         Reader(Frames.Handler handler) {
             this.handler = handler;
@@ -123,6 +133,8 @@ public final class FramedConnection {
             if (event instanceof ChannelInputShutdownEvent) {
                 inputEnded = true;
                 proceed();
+            } else if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+                connection.secured(context.pipeline().get(SslHandler.class).engine());
             }
         }
 
@@ -155,7 +167,7 @@ public final class FramedConnection {
         }
 
         private boolean isReady() {
-            return !closing && pending < MAX_PENDING && channel.isWritable() && connection.hasRoom();
+            return !closing && pending < frames.window() && channel.isWritable() && connection.hasRoom();
         }
 
         private void awaitMemory() {
@@ -176,7 +188,10 @@ public final class FramedConnection {
             int at = unread.readerIndex();
             long length = frames.lengthBytes() == Short.BYTES ? unread.getUnsignedShort(at) : unread.getUnsignedInt(at);
             if (length > frames.maxBytes()) {
-                connection.cut();
+                closing = true;
+                Optional.of(unread.toString(at, frames.lengthBytes(), StandardCharsets.US_ASCII)).filter(_ -> first)
+                        .flatMap(handler::word)
+                        .ifPresentOrElse(this::answerWord, connection::cut);
                 return false;
             }
             if (unread.readableBytes() < frames.lengthBytes() + length) {
@@ -188,7 +203,18 @@ public final class FramedConnection {
             return true;
         }
 
+        private void answerWord(CompletableFuture<String> answer) {
+            pending++;
+            var _ = answer
+                    .thenAcceptAsync(text -> {
+                        var _ = channel.write(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
+                    },
+                            channel.eventLoop())
+                    .whenComplete((_, failure) -> later(() -> finish(0, failure)));
+        }
+
         private void workOn(byte[] message) {
+            first = false;
             pending++;
             restartTimeout();
             connection.hold(message.length);

@@ -17,11 +17,15 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.DatagramPacket;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,14 +42,16 @@ final class FramedPort implements Listening {
 
     private final Frames frames;
     private final Connections connections;
+    private final @Nullable Supplier<SSLEngine> tls;
     private final EventLoopGroup loops;
     private final ChannelGroup listeners;
     private final ChannelGroup channels;
     private final Set<FramedConnection> clients = ConcurrentHashMap.newKeySet();
 
-    FramedPort(Frames frames, Connections connections, EventLoopGroup loops) {
+    FramedPort(Frames frames, Connections connections, @Nullable Supplier<SSLEngine> tls, EventLoopGroup loops) {
         this.frames = frames;
         this.connections = connections;
+        this.tls = tls;
         this.loops = loops;
         this.listeners = new DefaultChannelGroup(loops.next());
         this.channels = new DefaultChannelGroup(loops.next());
@@ -112,6 +118,11 @@ final class FramedPort implements Listening {
         if (!connection.register()) {
             connection.cut();
             return;
+        }
+        if (tls != null && frames.secure()) {
+            SSLEngine engine = tls.get();
+            engine.setUseClientMode(false);
+            channel.pipeline().addLast(new SslHandler(engine));
         }
         FramedConnection client = new FramedConnection(channel, connection, frames);
         channels.add(channel);

@@ -109,7 +109,7 @@ public final class Ports implements AutoCloseable {
     }
 
     private Opened openForFrames(Address address, Frames frames) throws IOException {
-        FramedPort port = new FramedPort(frames, connections, loops);
+        FramedPort port = new FramedPort(frames, connections, tls, loops);
         return new Opened(port, address.url(port.open(address.socket)));
     }
 

@@ -61,10 +61,10 @@ class FramedPortTest {
         open(0, Duration.ofHours(1));
         try (Socket socket = connect(); Socket other = connect()) {
             send(socket, "held", 100);
-            PortFixture.await("some are begun", () -> begun.get() >= FramedConnection.MAX_PENDING);
+            PortFixture.await("some are begun", () -> begun.get() >= Frames.USUAL_WINDOW);
             send(other, "other", 1);
             assertThat(read(other)).isEqualTo("other");
-            assertThat(begun).hasValue(FramedConnection.MAX_PENDING + 1);
+            assertThat(begun).hasValue(Frames.USUAL_WINDOW + 1);
             assertThat(memory()).isPositive();
 
             released.complete("late");
