@@ -6266,7 +6266,7 @@ components:
       name: tree
       in: query
       description: 'Whose keys; `keys` are those of this API and of etcd v3. The list of trees says which can be written'
-      schema: {type: string, enum: [keys, etcd-v2, consul], default: keys}
+      schema: {type: string, enum: [keys, etcd-v2, consul, zookeeper], default: keys}
     keyRevision:
       name: revision
       in: query

@@ -86,7 +86,8 @@ public final class KeyQuota {
         return new Usage(keys, bytes);
     }
 
-    KeyBrowser.TreeSize sizeOf(Tree tree) {
+    /** Returns what a tree holds. The first time, that passes all its keys. */
+    public KeyBrowser.TreeSize sizeOf(Tree tree) {
         return tally(tree).size();
     }
 

@@ -43,7 +43,9 @@ public final class Tree {
         ETCD_V2("etcd-v2"),
 
         /** Those of Consul. */
-        CONSUL("consul");
+        CONSUL("consul"),
+        /** The data of ZooKeeper's znodes. */
+        ZOOKEEPER("zookeeper");
 
         private final String label;
 

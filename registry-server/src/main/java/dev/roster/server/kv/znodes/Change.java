@@ -1,0 +1,27 @@
+package dev.roster.server.kv.znodes;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A step of a write. It is checked when its turn comes. A version of -1 is any; data must not change once it is given. */
+public sealed interface Change {
+
+    /** Returns the path as the client gave it. */
+    String path();
+
+    /** Creates a znode. A sequential one has the next number of its parent added to the path. */
+    record Create(String path, @Nullable ByteBuffer data, Acl acl, Znode.Kind kind, boolean sequential,
+            long ttlMillis) implements Change {}
+
+    /** Deletes a znode without children. */
+    record Delete(String path, int version) implements Change {}
+
+    /** Replaces the data. */
+    record SetData(String path, @Nullable ByteBuffer data, int version) implements Change {}
+
+    /** Replaces the ACL, which has a version of its own. */
+    record SetAcl(String path, Acl acl, int version) implements Change {}
+
+    /** Changes nothing, but refuses the write unless the znode has a version. */
+    record Check(String path, int version) implements Change {}
+}

@@ -1,0 +1,67 @@
+package dev.roster.server.kv.znodes;
+
+import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Revision;
+import java.time.Duration;
+import java.util.Optional;
+
+/** A session as one connection holds it. The next connection takes it away by writing its key again. Thread-safe. */
+public final class Session {
+
+    private final long id;
+    private final Duration timeout;
+    private final Key key;
+    private final LeaseId lease;
+    private final Revision taken;
+    private volatile boolean detached;
+
+    Session(long id, Duration timeout, Key key, LeaseId lease, Revision taken) {
+        this.id = id;
+        this.timeout = timeout;
+        this.key = key;
+        this.lease = lease;
+        this.taken = taken;
+    }
+
+    public long id() {
+        return id;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** Returns for how long a sign of life needs no renewal: the lease is longer than the timeout by this much. */
+    public Duration slack() {
+        return slack(timeout);
+    }
+
+    static Duration slack(Duration timeout) {
+        return timeout.dividedBy(8);
+    }
+
+    Key key() {
+        return key;
+    }
+
+    LeaseId lease() {
+        return lease;
+    }
+
+    Revision taken() {
+        return taken;
+    }
+
+    /** Has all writes of this connection refused that are not proposed yet. */
+    void detach() {
+        detached = true;
+    }
+
+    void requireHeld(Optional<KeyValue> stored) {
+        KeyValue present = stored.orElseThrow(() -> new ZnodeException(Reason.SESSION_EXPIRED));
+        ZnodeException.require(!detached && present.modified().equals(taken), Reason.SESSION_MOVED);
+    }
+}

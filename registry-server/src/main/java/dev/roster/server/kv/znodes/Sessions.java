@@ -1,0 +1,143 @@
+package dev.roster.server.kv.znodes;
+
+import dev.roster.server.kv.KeyLeases;
+import dev.roster.server.kv.Steps;
+import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Begins, resumes, renews and closes sessions. Quotas refuse none, since it takes a session to make room. Thread-safe; never blocks.
+ */
+public final class Sessions {
+
+    /** Most living sessions that began at this member: twice its connections, for those that were left without a farewell. */
+    private static final int MAX_BEGUN = 20_000;
+
+    private final Store store;
+    private final Layout layout;
+    private final KeyLeases leases;
+    private final LongSupplier random;
+    private final Reaper reaper;
+    private final Set<LeaseId> begun = ConcurrentHashMap.newKeySet();
+
+    /** What a client shows to resume its session. */
+    public record Ticket(long id, ByteBuffer password) {
+
+        private byte[] hash() {
+            try {
+                MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                digest.update(password.duplicate());
+                return digest.digest();
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("every Java has SHA-256", e);
+            }
+        }
+    }
+
+    Sessions(Layout layout, Znodes.Parts parts, Reaper reaper) {
+        this.store = parts.store();
+        this.layout = layout;
+        this.leases = parts.leases();
+        this.random = parts.random();
+        this.reaper = reaper;
+    }
+
+    /** Draws a ticket. Nothing is stored before {@link #begin}, so a stranger may have one. */
+    public Ticket draw() {
+        return new Ticket(Math.max(1, random.getAsLong() >>> 1),
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(random.getAsLong()).putLong(random.getAsLong()).flip());
+    }
+
+    /** Begins the session of a ticket, for a caller who may read some keys. */
+    public CompletableFuture<Session> begin(Caller caller, Ticket ticket, Duration timeout) {
+        layout.tree.requireSomewhere(caller, Tree.READ);
+        if (begun.size() >= MAX_BEGUN && !begun.removeIf(lease -> store.findLease(lease).isEmpty())) {
+            throw Steps.busy();
+        }
+        Key key = layout.session(ticket.id);
+        Value record = new ValueWriter(Layout.VERSION).bytes(ticket.hash()).duration(timeout).toValue();
+        Function<LeaseId, CompletableFuture<Session>> attach = lease -> {
+            begun.add(lease);
+            return commit(Txn.of(new PutKey(key, record, lease, false)))
+                    .thenApply(result -> new Session(ticket.id, timeout, key, lease, result.revision()));
+        };
+        return store.agreeOn(DataVersion.ORIGINS)
+                .thenCompose(_ -> AuditContext
+                        .outside(() -> leases.withLease(LeaseId.NONE, timeout.plus(Session.slack(timeout)), attach)));
+    }
+
+    /**
+     * Takes a session away from the connection that had it, and renews it. Afterwards this replica shows all that its client has seen.
+     *
+     * @return fails with {@code SESSION_EXPIRED} only if a majority knows no such ticket
+     */
+    public CompletableFuture<Session> resume(Ticket ticket) {
+        Key key = layout.session(ticket.id);
+        return store.linearizableView().thenCompose(view -> {
+            KeyValue stored = view.find(key).orElseThrow(() -> new ZnodeException(Reason.SESSION_EXPIRED));
+            ValueReader record = new ValueReader(stored.value(), Layout.VERSION);
+            ZnodeException.require(MessageDigest.isEqual(record.bytes("password"), ticket.hash()),
+                    Reason.SESSION_EXPIRED);
+            Duration timeout = record.duration("timeout");
+            return renew(stored.lease())
+                    .thenCompose(
+                            _ -> commit(Txn.when(List.of(Compare.exists(key)), new UpdateKey(key, null, null, false))))
+                    .thenApply(result -> {
+                        ZnodeException.require(result.succeeded(), Reason.SESSION_EXPIRED);
+                        return new Session(ticket.id, timeout, key, stored.lease(), result.revision());
+                    });
+        });
+    }
+
+    /** Gives a session its full time again. */
+    public CompletableFuture<Void> renew(Session session) {
+        return renew(session.lease());
+    }
+
+    private CompletableFuture<Void> renew(LeaseId lease) {
+        return store.keepAlive(List.of(lease))
+                .thenAccept(gone -> ZnodeException.require(gone.isEmpty(), Reason.SESSION_EXPIRED));
+    }
+
+    /** Ends a session. Completes when its ephemeral znodes are gone. */
+    public CompletableFuture<Void> close(Session session) {
+        return commit(Txn.when(List.of(Compare.modifiedAt(session.key(), session.taken())),
+                new DeleteKeys(session.key()).withoutPrevious()))
+                .thenCompose(result -> {
+                    ZnodeException.require(result.succeeded(), Reason.SESSION_MOVED);
+                    leases.discard(session.lease());
+                    begun.remove(session.lease());
+                    return reaper.clearUpAfter(session.id());
+                });
+    }
+
+    private CompletableFuture<TxnResult> commit(Txn txn) {
+        return AuditContext.outside(() -> store.commit(txn));
+    }
+}

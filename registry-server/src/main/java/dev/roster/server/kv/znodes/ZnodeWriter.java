@@ -1,0 +1,190 @@
+package dev.roster.server.kv.znodes;
+
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.Steps;
+import dev.roster.server.kv.WriterLine;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.LargeTxn;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.Counter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits this member's writes in the order in which they came, many to a transaction. If another member has changed what they read,
+ * they are decided anew. Refusals, too, are told only after the compares have held, so none rests on a replica that was behind.
+ *
+ * <p>A write that fails in the store {@linkplain Session#detach detaches} its session, so that no later one of that connection is made.
+ */
+final class ZnodeWriter {
+
+    /** Most writes that wait. Their bytes count at their connections. */
+    private static final int MAX_WAITING = 50_000;
+
+    private static final int MAX_BATCH = Zxid.PLACES / 2;
+
+    private final Store store;
+    private final Layout layout;
+    private final KeyQuota quota;
+    private final WriterLine line;
+    private final LargeTxn txns;
+    private final Executor executor;
+    private final Counter conflicts;
+
+    /** Guarded by this, as is {@link #running}. */
+    private final Deque<Pending> waiting = new ArrayDeque<>();
+    private boolean running;
+
+    /** Taken from those that wait, and not answered yet. For the one task that writes. */
+    private final Deque<Pending> batch = new ArrayDeque<>();
+
+    /** A write with an {@code act} is committed alone, together with its entry of the audit log. */
+    private record Pending(@Nullable Session session, Function<Draft, List<Written.Step>> changes,
+            AuditContext.@Nullable Act act,
+            CompletableFuture<Written> result) {
+
+        void fail(RuntimeException reason) {
+            if (session != null) {
+                session.detach();
+            }
+            result.completeExceptionally(reason);
+        }
+    }
+
+    ZnodeWriter(Layout layout, Znodes.Parts parts) {
+        this.store = parts.store();
+        this.layout = layout;
+        this.quota = parts.quota();
+        this.line = new WriterLine(store, KeyRange.prefix(layout.tree.own("line/")), parts.random().getAsLong());
+        this.txns = new LargeTxn(store, parts.random(), layout.tree.own("parts/").utf8());
+        this.executor = parts.executor();
+        this.conflicts = Counter.builder("roster.zookeeper.conflicts")
+                .description("Batches of writes that were decided anew because another member was first")
+                .register(parts.meters());
+    }
+
+    /** @param session null for what the member does by itself */
+    CompletableFuture<Written> submit(@Nullable Session session, Function<Draft, List<Written.Step>> changes) {
+        Pending pending = new Pending(session, changes, session == null ? null : AuditContext.ofChange().orElse(null),
+                new CompletableFuture<>());
+        synchronized (this) {
+            if (session != null && waiting.size() >= MAX_WAITING) {
+                pending.fail(Steps.busy());
+                return pending.result;
+            }
+            waiting.add(pending);
+            if (running) {
+                return pending.result;
+            }
+            running = true;
+        }
+        executor.execute(this::drain);
+        return pending.result;
+    }
+
+    /** Drops the waiting writes of a connection that has closed, whose memory nobody counts any more. */
+    void abandon(Session session) {
+        List<Pending> dropped = new ArrayList<>();
+        synchronized (this) {
+            waiting.removeIf(pending -> session.equals(pending.session) && dropped.add(pending));
+        }
+        dropped.forEach(pending -> pending.fail(new CancellationException()));
+    }
+
+    private void drain() {
+        while (goesOn()) {
+            try {
+                AuditContext.outside(this::writeBatch).forEach(Runnable::run);
+            } catch (RuntimeException e) {
+                // The edge of this task: whatever it is, nobody may be left waiting.
+                batch.forEach(pending -> pending.fail(e));
+                batch.clear();
+            }
+        }
+    }
+
+    private synchronized boolean goesOn() {
+        fill();
+        running = !batch.isEmpty();
+        return running;
+    }
+
+    private synchronized void fill() {
+        while (batch.size() < MAX_BATCH && !waiting.isEmpty()) {
+            batch.add(waiting.remove());
+        }
+    }
+
+    /** Commits the first writes of the batch, and returns what answers them. */
+    private List<Runnable> writeBatch() {
+        for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
+            ReadView view = awaitTurn(attempt);
+            fill();
+            Draft draft = new Draft(layout, view, quota);
+            List<Consumer<Revision>> answers = decide(draft);
+            TxnResult result = commit(draft, view);
+            if (result.succeeded()) {
+                answers.forEach(_ -> batch.remove());
+                return answers.stream().<Runnable>map(answer -> () -> answer.accept(result.revision())).toList();
+            }
+            conflicts.increment();
+        }
+        throw Steps.busy();
+    }
+
+    /** The first loss mostly means that the replica was behind, and a place in the line costs a commit. */
+    private ReadView awaitTurn(int losses) {
+        if (losses < 2) {
+            return line.giveWay();
+        }
+        line.enter();
+        return line.awaitTurn();
+    }
+
+    private List<Consumer<Revision>> decide(Draft draft) {
+        List<Consumer<Revision>> answers = new ArrayList<>();
+        for (Pending pending : batch) {
+            if (!answers.isEmpty() && (draft.isFull() || pending.act != null || batch.getFirst().act != null)) {
+                break;
+            }
+            answers.add(decide(pending, draft));
+        }
+        return answers;
+    }
+
+    private Consumer<Revision> decide(Pending pending, Draft draft) {
+        try {
+            if (pending.session != null) {
+                pending.session.requireHeld(draft.read(pending.session.key()));
+            }
+            Written written = draft.write(pending.changes);
+            return revision -> pending.result.complete(written.resolved(revision));
+        } catch (ZnodeException e) {
+            return _ -> pending.result.completeExceptionally(e);
+        }
+    }
+
+    /** A write that may go in parts has its entry of the audit log afterwards, as a refused one has. */
+    private TxnResult commit(Draft draft, ReadView view) {
+        List<Operation> operations = draft.operations();
+        line.leave(view).ifPresent(operations::add);
+        Supplier<TxnResult> commit = () -> txns.commit(draft.compares(), operations, (_, _) -> {});
+        AuditContext.Act act = batch.getFirst().act;
+        return act == null || draft.isEmpty() || draft.isFull() ? commit.get() : AuditContext.during(act, commit);
+    }
+}
