@@ -98,8 +98,8 @@ final class ProtocolPorts implements SmartLifecycle {
     }
 
     private static String scheme(Protocol protocol, boolean tls) {
-        if (protocol == Protocol.DNS) {
-            return "dns";
+        if (protocol == Protocol.DNS || protocol == Protocol.ZOOKEEPER) {
+            return protocol.label();
         }
         return tls ? "https" : "http";
     }

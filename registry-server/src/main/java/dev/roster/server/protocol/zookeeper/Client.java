@@ -1,0 +1,246 @@
+package dev.roster.server.protocol.zookeeper;
+
+import dev.roster.server.kv.Tree;
+import dev.roster.server.kv.znodes.Access;
+import dev.roster.server.kv.znodes.Acl.Identity;
+import dev.roster.server.kv.znodes.Session;
+import dev.roster.server.kv.znodes.Sessions;
+import dev.roster.server.kv.znodes.Sessions.Ticket;
+import dev.roster.server.kv.znodes.Watcher;
+import dev.roster.server.kv.znodes.ZnodeException;
+import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.Peer;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.security.Place;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.ProblemTable;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who speaks on a connection: its session, credentials and identities. Clients ask for a session before they sign in, so a stranger gets
+ * a ticket at once, and the session begins when it is let in. For the thread of the connection.
+ */
+final class Client {
+
+    /** Lasts as long as the connection, and ends it when its caller loses a right. */
+    private static final Operation PRESENCE = Operation.read("session").lasting();
+
+    private static final int MAX_IDENTITIES = 32;
+
+    /** As for a header of HTTP. */
+    private static final int MAX_CREDENTIALS_LENGTH = 16 * 1024;
+
+    private static final Ticket NO_TICKET = new Ticket(0, ByteBuffer.allocate(16));
+
+    private final ZooKeeperEdge edge;
+    private final Sessions sessions;
+    private final Peer peer;
+    private final Conversation conversation;
+    private Ticket ticket = NO_TICKET;
+    private Duration timeout = Duration.ZERO;
+    private @Nullable Held held;
+    private @Nullable Credentials credentials;
+    private @Nullable CompletableFuture<?> presence;
+    private List<Identity> identities = List.of();
+    private boolean isSuper;
+    private boolean gone;
+
+    private record Held(Session session, Watcher watcher, Renewal renewal) {}
+
+    Client(ZooKeeperEdge edge, Peer peer, Conversation conversation) {
+        this.edge = edge;
+        this.sessions = edge.znodes().sessions();
+        this.peer = peer;
+        this.conversation = conversation;
+    }
+
+    /** Reads the first message. The client's last zxid does not matter: the write for its session brings this replica up to date. */
+    Request connect(Input in) {
+        int _ = in.int32();
+        long _ = in.int64();
+        timeout = edge.negotiate(in.int32());
+        Ticket shown = new Ticket(in.int64(), Objects.requireNonNullElse(in.buffer(), NO_TICKET.password()));
+        boolean knowsReadOnly = in.hasMore();
+        return new Request(OpCode.CONNECT,
+                access -> open(access.caller(), shown).thenApply(opened -> welcome(opened, timeout, knowsReadOnly))
+                        .exceptionallyCompose(failure -> ProblemTable.unwrap(failure) instanceof ZnodeException e
+                                && e.reason() == Reason.SESSION_EXPIRED
+                                        ? welcome(NO_TICKET, Duration.ZERO, knowsReadOnly).last().now()
+                                        : CompletableFuture.failedFuture(failure)));
+    }
+
+    private CompletableFuture<Ticket> open(Caller caller, Ticket shown) {
+        boolean isLetIn = caller.rights().allowSomewhere(Tree.READ, edge.gate().namespace(), Place.Kind.KV);
+        if (isLetIn) {
+            bePresent();
+        }
+        if (shown.id() != 0) {
+            return hold(() -> sessions.resume(shown)).thenApply(_ -> shown);
+        }
+        ticket = sessions.draw();
+        return isLetIn ? begin(caller).thenApply(_ -> ticket) : CompletableFuture.completedFuture(ticket);
+    }
+
+    private static Reply welcome(Ticket ticket, Duration timeout, boolean knowsReadOnly) {
+        return Reply.of(0, out -> {
+            out.int32(0).int32((int) timeout.toMillis()).int64(ticket.id()).buffer(ticket.password());
+            if (knowsReadOnly) {
+                out.flag(false);
+            }
+        });
+    }
+
+    private CompletableFuture<Void> begin(Caller caller) {
+        return hold(() -> sessions.begin(caller, ticket, timeout));
+    }
+
+    private CompletableFuture<Void> hold(Supplier<CompletableFuture<Session>> opening) {
+        long asked = edge.nanos().getAsLong();
+        return opening.get().thenAcceptAsync(session -> {
+            if (!gone) {
+                timeout = session.timeout();
+                held = new Held(session, edge.znodes().watcher(session, conversation),
+                        new Renewal(timeout, session.slack(), asked, edge.nanos(), () -> renew(session)));
+            }
+        }, peer.executor());
+    }
+
+    private CompletableFuture<Void> renew(Session session) {
+        return sessions.renew(session).whenCompleteAsync((_, failure) -> {
+            if (failure != null && held != null) {
+                conversation.ended();
+            }
+            conversation.wake();
+        }, peer.executor());
+    }
+
+    /** Reads an {@code addauth}. A password of Roster never becomes a digest, which others could read in an ACL and try out. */
+    Request auth(Input in) {
+        int _ = in.int32();
+        String scheme = in.text();
+        String secret = in.text();
+        if (secret.length() > MAX_CREDENTIALS_LENGTH) {
+            return new Request(OpCode.AUTH, _ -> Reply.AUTH_FAILED.now());
+        }
+        return switch (scheme) {
+            case "digest" -> digest(Identity.digest(secret), secret.substring(secret.indexOf(':') + 1));
+            case "roster", "super" -> {
+                String[] parts = secret.split(":", 2);
+                yield signIn(parts.length == 1
+                        ? new Credentials.Bearer(secret)
+                        : new Credentials.Password(parts[0], parts[1]), scheme.equals("super"));
+            }
+            case "ip" -> new Request(OpCode.AUTH, _ -> Reply.EMPTY.now());
+            default -> new Request(OpCode.AUTH, _ -> Reply.AUTH_FAILED.now());
+        };
+    }
+
+    private Request digest(Identity identity, String password) {
+        Request rest = password.startsWith("rst_")
+                ? signIn(new Credentials.Bearer(password), false)
+                : new Request(OpCode.AUTH, _ -> Reply.EMPTY.now());
+        return new Request(OpCode.AUTH, List.of(), rest.shown(), access -> {
+            identities = Stream.concat(identities.stream(), Stream.of(identity)).distinct().toList();
+            return identities.size() > MAX_IDENTITIES || identity.id().length() > Identity.MAX_LENGTH
+                    ? Reply.AUTH_FAILED.now()
+                    : rest.work().apply(access);
+        });
+    }
+
+    private Request signIn(Credentials shown, boolean asSuper) {
+        return new Request(OpCode.AUTH, List.of(), shown, access -> {
+            edge.znodes().tree().requireSomewhere(access.caller(), Tree.READ);
+            if (asSuper) {
+                access.caller().require(Role.ADMIN, Place.of(edge.gate().namespace()));
+            }
+            credentials = shown;
+            isSuper = asSuper;
+            bePresent();
+            return held == null ? begin(access.caller()).thenApply(_ -> Reply.EMPTY) : Reply.EMPTY.now();
+        });
+    }
+
+    private void bePresent() {
+        endPresence();
+        presence = edge.gate().call(PRESENCE, peer, credentials, _ -> new CompletableFuture<>());
+        var _ = presence.whenComplete((_, failure) -> {
+            if (!(failure instanceof CancellationException)) {
+                conversation.ended();
+            }
+        });
+    }
+
+    private void endPresence() {
+        if (presence != null) {
+            presence.cancel(false);
+        }
+    }
+
+    boolean isLetIn() {
+        return presence != null;
+    }
+
+    Peer peer() {
+        return peer;
+    }
+
+    @Nullable
+    Credentials credentials() {
+        return credentials;
+    }
+
+    Access access(Caller caller) {
+        return new Access(caller, identities, isSuper);
+    }
+
+    /** Refuses a client whose session has not begun. */
+    Session session() {
+        return held().session;
+    }
+
+    Watcher watcher() {
+        return held().watcher;
+    }
+
+    private Held held() {
+        if (held == null) {
+            throw new ZnodeException(Reason.NO_AUTH);
+        }
+        return held;
+    }
+
+    /** Notes a sign of life. Tells whether the client may be answered; if not, the conversation is woken later. */
+    boolean keepAlive() {
+        return held == null || held.renewal.keepAlive();
+    }
+
+    CompletableFuture<Reply> closeSession() {
+        Reply farewell = Reply.EMPTY.last();
+        return release().map(session -> sessions.close(session).thenApply(_ -> farewell)).orElseGet(farewell::now);
+    }
+
+    /** The connection has closed. The session lives on until its timeout. */
+    void leave() {
+        gone = true;
+        endPresence();
+        release().ifPresent(edge.znodes()::abandon);
+    }
+
+    private Optional<Session> release() {
+        Optional<Held> released = Optional.ofNullable(held);
+        held = null;
+        released.ifPresent(one -> one.watcher.close());
+        return released.map(Held::session);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.roster.server.protocol.zookeeper;
+
+import dev.roster.server.kv.znodes.ZnodeException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemMapping;
+import dev.roster.server.web.ProblemReport;
+import org.springframework.stereotype.Component;
+
+/** Names the refusals of znodes in metrics and in the audit log. */
+@Component
+final class ZnodeProblems implements ProblemMapping<ZnodeException> {
+
+    @Override
+    public Class<ZnodeException> family() {
+        return ZnodeException.class;
+    }
+
+    @Override
+    public ProblemReport report(ZnodeException exception) {
+        return ProblemReport.of(switch (exception.reason()) {
+            case BAD_ARGUMENTS, INVALID_ACL, NO_CHILDREN_FOR_EPHEMERALS -> ProblemKind.INVALID_ARGUMENT;
+            case NO_NODE -> ProblemKind.KEY_NOT_FOUND;
+            case NO_AUTH -> ProblemKind.FORBIDDEN;
+            case BAD_VERSION, NODE_EXISTS -> ProblemKind.KEY_MISMATCH;
+            case NOT_EMPTY, QUOTA_EXCEEDED -> ProblemKind.CONFLICT;
+            case SESSION_EXPIRED, SESSION_MOVED -> ProblemKind.SESSION_NOT_FOUND;
+            case NO_WATCHER -> ProblemKind.WATCH_NOT_FOUND;
+        }, exception.getMessage());
+    }
+}
