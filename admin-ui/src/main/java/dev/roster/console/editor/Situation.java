@@ -12,6 +12,7 @@ import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PublishRules;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -62,8 +63,19 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
                 api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", item.namespace()), PublishRules.class),
                 release, clients, pending.stream().anyMatch(each -> each.id() == setId) ? item.getSet(setId) : null,
                 pending.stream().filter(each -> each.id() != setId).toList(),
-                api.find(ApiCall.get("/namespaces/{namespace}/git", item.namespace()), GitStatus.class,
-                        "git-source-not-found").orElse(null));
+                findGit(item));
+    }
+
+    /** An older server does not know the path, and says so with another code. */
+    private static @Nullable GitStatus findGit(Item item) {
+        try {
+            return item.api().ask(ApiCall.get("/namespaces/{namespace}/git", item.namespace()), GitStatus.class);
+        } catch (RefusedException e) {
+            if (e.status() == 404) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     /** The current version, 0 if there is none. */
@@ -142,7 +154,7 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
             String obstacle = obstacle(way);
             boolean afterReview = rules.reviewRequired() && (way == Way.SCHEDULE || way == Way.GRAY);
             String key = "way." + way + (afterReview ? ".reviewed" : "");
-            return new Offer(way, obstacle == null, way == chosen && obstacle == null,
+            return new Offer(way, obstacle == null, way == chosen,
                     obstacle == null ? key + ".hint" : obstacle,
                     way == Way.PUBLISH ? "way.now." + action : key + ".button");
         }).toList();

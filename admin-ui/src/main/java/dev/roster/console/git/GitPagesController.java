@@ -39,10 +39,9 @@ class GitPagesController {
 
     @GetMapping("/settings")
     String settings(@PathVariable String ns, Rights rights, Api api, Model model) {
+        rights.requireEverywhere(Role.ADMIN);
         Optional<GitStatus> git = find(ns, api);
-        return rights.mayEverywhere(Role.ADMIN)
-                ? form(git.orElse(null), git.map(GitForm::of).orElse(GitForm.NEW), model)
-                : BACK;
+        return form(git.orElse(null), git.map(GitForm::of).orElse(GitForm.NEW), model);
     }
 
     @PostMapping("/settings")
