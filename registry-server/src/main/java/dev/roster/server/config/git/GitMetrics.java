@@ -2,23 +2,36 @@ package dev.roster.server.config.git;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter.MeterProvider;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts what this member does with repositories, and shows how the namespaces that follow one stand. Thread-safe. */
 public final class GitMetrics {
-    private final MeterRegistry meters;
     private final AtomicInteger following = new AtomicInteger();
     private final AtomicInteger failing = new AtomicInteger();
+    private final MeterProvider<Counter> fetches;
+    private final MeterProvider<Counter> pushes;
+    private final MeterProvider<Counter> webhooks;
 
-    /** Registers the gauges. */
+    /** Registers all meters at 0, so that the first failure is an increase. */
     public GitMetrics(MeterRegistry meters) {
-        this.meters = meters;
         Gauge.builder("roster.git.following", following::get).description("Namespaces that follow a Git repository")
                 .register(meters);
         Gauge.builder("roster.git.failing", failing::get)
                 .description("Namespaces whose last fetch has failed, or found a commit that was not published")
                 .register(meters);
+        fetches = Counter.builder("roster.git.fetches").description("Fetches that this member has made")
+                .withRegistry(meters);
+        pushes = Counter.builder("roster.git.pushes").description("Edits that this member has tried to push as commits")
+                .withRegistry(meters);
+        webhooks = Counter.builder("roster.git.webhooks")
+                .description("Calls of webhooks that this member has taken or refused").withRegistry(meters);
+        List.of("published", "unchanged", "unreachable", "refused", "unconfirmed", "failed")
+                .forEach(outcome -> of(fetches, outcome));
+        List.of("done", "failed", "unknown").forEach(outcome -> of(pushes, outcome));
+        List.of("taken", "refused").forEach(outcome -> of(webhooks, outcome));
     }
 
     void show(int namespaces, int failed) {
@@ -27,18 +40,18 @@ public final class GitMetrics {
     }
 
     void countFetch(String outcome) {
-        count("roster.git.fetches", "Fetches that this member has made", outcome);
+        of(fetches, outcome).increment();
     }
 
     void countPush(String outcome) {
-        count("roster.git.pushes", "Edits that this member has tried to push as commits", outcome);
+        of(pushes, outcome).increment();
     }
 
     void countWebhook(String outcome) {
-        count("roster.git.webhooks", "Calls of webhooks that this member has taken or refused", outcome);
+        of(webhooks, outcome).increment();
     }
 
-    private void count(String name, String description, String outcome) {
-        Counter.builder(name).description(description).tag("outcome", outcome).register(meters).increment();
+    private static Counter of(MeterProvider<Counter> counters, String outcome) {
+        return counters.withTag("outcome", outcome);
     }
 }
