@@ -34,6 +34,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -62,6 +63,8 @@ class ManyPushesTest extends ServerTest {
     private final List<String> commits = new ArrayList<>();
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
     private final Set<String> published = new HashSet<>();
+    /** Each push sets off a read of the whole namespace, which races with its publication. */
+    private final Semaphore reads = new Semaphore(0);
     private volatile boolean pushing = true;
     private long checked;
 
@@ -93,6 +96,7 @@ class ManyPushesTest extends ServerTest {
                 IntStream.rangeClosed(1, PUSHES).forEach(this::push);
             } finally {
                 pushing = false;
+                reads.release(readers.size());
             }
             for (Future<Void> reader : readers) {
                 reader.get();
@@ -111,6 +115,7 @@ class ManyPushesTest extends ServerTest {
         });
         assertThat(send(json(get(HERE + "/git/webhook").header("X-Gitlab-Token", SECRET), "POST", "{}")).statusCode())
                 .isEqualTo(204);
+        reads.release();
         // Some are left to the webhook, and so may be overtaken by the next.
         if (number % 7 != 1) {
             fetchAndCheck();
@@ -166,6 +171,7 @@ class ManyPushesTest extends ServerTest {
     private Void readAll() throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             do {
+                reads.acquire();
                 Map<String, String> seen = unpack(
                         client.send(admin("/config-export").build(), BodyHandlers.ofByteArray()).body());
                 assertThat(count("whole reads", seen)).doesNotContainValue(BROKEN).matches(trees::containsValue,
