@@ -3,6 +3,8 @@ package dev.roster.server.config;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import java.util.List;
 
 /** The key that a namespace has while it follows a Git repository. While it is there, items change only together with the repository. */
 public final class GitMark {
@@ -18,6 +20,12 @@ public final class GitMark {
     /** Returns the range of the keys of all namespaces. */
     public static KeyRange all() {
         return KeyRange.prefix(SOURCE);
+    }
+
+    /** Returns the namespaces that follow a repository, by name. */
+    public static List<NamespaceName> following(ReadView view) {
+        return view.read(all(), Integer.MAX_VALUE).keys().stream()
+                .map(source -> namespace(source.key())).toList();
     }
 
     /** Returns the namespace that a key of {@link #all()} is of. */

@@ -6,6 +6,7 @@ import dev.roster.server.store.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** The transaction that carries out a plan, while it is put together. For one thread. */
@@ -43,7 +44,8 @@ final class Proposal {
     }
 
     void add(Upstream.Pushed pushed) {
-        decisions.replaceAll(decision -> decision.withComment(pushed.comment()));
+        decisions.replaceAll(decision -> decision
+                .withComment(pushed.comment().apply(Objects.requireNonNullElse(decision.entry().comment(), ""))));
         compares.addAll(pushed.compares());
         further.addAll(pushed.operations());
     }

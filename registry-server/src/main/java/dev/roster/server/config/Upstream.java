@@ -7,6 +7,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Takes changes of a namespace that {@linkplain GitMark follows Git} to its repository before they are stored. */
 @FunctionalInterface
@@ -32,9 +33,9 @@ public interface Upstream {
     /**
      * A commit that the repository has taken.
      *
-     * @param comment what the versions say of it
+     * @param comment adds the commit to the comment of a version, which may be empty
      * @param compares what must hold beside the items being as they were
      * @param operations what to do beside the changes
      */
-    record Pushed(String comment, List<Compare> compares, List<Operation> operations) {}
+    record Pushed(UnaryOperator<String> comment, List<Compare> compares, List<Operation> operations) {}
 }

@@ -2,6 +2,7 @@ package dev.roster.server.feed;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.Caller;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Tells which namespaces there are: those that hold an instance, an item or a key, and the default one. */
+/** Tells which namespaces there are: those that hold an instance, an item or a key, those that follow Git, and the default one. */
 public final class Namespaces {
     private final Store store;
 
@@ -27,6 +28,7 @@ public final class Namespaces {
         SortedSet<NamespaceName> all = new TreeSet<>(new RegistryView(view).namespaces());
         all.addAll(new ConfigView(view).namespaces());
         all.addAll(Tree.namespaces(view));
+        all.addAll(GitMark.following(view));
         all.add(NamespaceName.DEFAULT);
         return new Listing(view.revision().value(),
                 all.stream().filter(one -> caller.rights().allowSomewhere(Role.READER, one, null)).toList());

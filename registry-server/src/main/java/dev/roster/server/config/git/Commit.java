@@ -1,5 +1,6 @@
 package dev.roster.server.config.git;
 
+import dev.roster.server.config.Publication;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
@@ -21,7 +22,14 @@ public record Commit(String id, String author, String subject) {
 
     /** Returns the comment of the versions that this commit makes. */
     String comment() {
-        return (subject + " (commit " + id + ")").strip();
+        return comment(subject);
+    }
+
+    /** Returns a comment that names this commit, with as much of a text as there is room for. */
+    String comment(String text) {
+        String name = " (commit " + id + ")";
+        int room = Publication.MAX_COMMENT_CHARACTERS - name.length();
+        return ((text.length() > room ? line(text.substring(0, room), room) : text) + name).strip();
     }
 
     /** Returns the beginning of a stranger's text as one line that can be stored and logged. */

@@ -115,7 +115,7 @@ public final class GitEdits implements Upstream {
                 new AppliedCommit(source.location(), commit, first.publishedAt(), applied.notes()).toValue()));
         // It ends the complaint of an earlier fetch, if there is one.
         operations.add(Fetch.request(namespace));
-        return new Pushed(commit.comment(), unchanged, operations);
+        return new Pushed(commit::comment, unchanged, operations);
     }
 
     private static String message(List<Release> versions) {
@@ -129,7 +129,7 @@ public final class GitEdits implements Upstream {
     /** The commit is in the repository by now, so no failure may say that nothing has changed. */
     private static TxnResult publish(NamespaceName namespace, Pushed pushed, Function<Pushed, TxnResult> storing) {
         OutcomeUnknownException unknown = new OutcomeUnknownException("The repository has the change, and namespace "
-                + namespace + " gets it from there: " + pushed.comment());
+                + namespace + " gets it from there");
         try {
             TxnResult result = storing.apply(pushed);
             if (result.succeeded()) {

@@ -1,7 +1,6 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.GitMark;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -39,12 +38,6 @@ final class GitKeys {
     static String path(Key file) {
         String text = file.utf8();
         return text.substring(text.indexOf('/', FILE.length()) + 1);
-    }
-
-    /** Returns the namespaces that follow a repository, by name. */
-    static List<NamespaceName> following(ReadView view) {
-        return view.read(GitMark.all(), Integer.MAX_VALUE).keys().stream()
-                .map(source -> GitMark.namespace(source.key())).toList();
     }
 
     /** Returns what holds as long as keys are as a view shows them. */

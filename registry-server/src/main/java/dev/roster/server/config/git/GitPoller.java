@@ -2,6 +2,7 @@ package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class GitPoller {
     public void round() {
         Set<NamespaceName> busy = Set.copyOf(running);
         ReadView view = store.view();
-        List<NamespaceName> following = GitKeys.following(view);
+        List<NamespaceName> following = GitMark.following(view);
         Map<NamespaceName, Fetch> last = new HashMap<>();
         following.forEach(namespace -> Fetch.find(view, namespace).ifPresent(fetch -> last.put(namespace, fetch)));
         metrics.show(following.size(), (int) last.values().stream().filter(fetch -> fetch.failure() != null).count());

@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.store.ReadView;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class GitTree {
 
     /** Returns those of all namespaces that have a commit, by namespace. */
     public static List<GitTree> all(ReadView view) {
-        return GitKeys.following(view).stream().flatMap(namespace -> find(view, namespace).stream()).toList();
+        return GitMark.following(view).stream().flatMap(namespace -> find(view, namespace).stream()).toList();
     }
 
     public NamespaceName namespace() {

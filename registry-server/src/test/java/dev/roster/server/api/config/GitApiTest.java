@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GitApiTest extends ServerTest {
-    /** Secret, body and signature are the example of GitHub's page on validating deliveries. */
     private static final String SECRET = "It's a Secret to Everybody";
     private static final String EVENT = "Hello, World!";
     private static final String SIGNATURE = "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17";

@@ -92,6 +92,17 @@ class GitEditsTest extends GitFixture {
     }
 
     @Test
+    void makesOneCommitOfSeveralChangesAndKeepsTheCommentOfEach() {
+        follow(Edits.COMMIT, FILES);
+
+        member.releases.apply(ADMIN, List.of(new ItemChange.Delete(item("stock"), 1L, "x".repeat(500)),
+                new ItemChange.RollBack(item("orders"), 1L, 1, "Back")));
+
+        assertThat(last("stock").comment()).hasSize(500).endsWith("x (commit " + host.head() + ")");
+        assertThat(last("orders").comment()).isEqualTo("Back (commit " + host.head() + ")");
+    }
+
+    @Test
     void pushesNothingThatIsRefused() {
         String head = follow(Edits.COMMIT, FILES);
         Publication json = new Publication(DocumentFormat.JSON, "{}", null);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a bare clone without history for each namespace, so that a fetch brings only what has changed. A clone is only a cache: it is
- * dropped when it has grown, and after any failure.
+ * dropped when it has grown, and when a fetch has failed.
  */
 public final class Clones implements Repositories {
     /** A fetch adds two or three files, and nothing packs them together. */
