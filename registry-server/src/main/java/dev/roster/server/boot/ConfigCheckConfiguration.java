@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.config.ConfigChecks;
+import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.check.ApplicationMetadatas;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.secret.SecretVault;
@@ -11,6 +12,11 @@ import org.springframework.context.annotation.Configuration;
 /** What configuration is checked by before it is published. */
 @Configuration(proxyBeanMethods = false)
 class ConfigCheckConfiguration {
+
+    @Bean
+    ItemSignals itemSignals(Store store) {
+        return new ItemSignals(store);
+    }
 
     @Bean
     ConfigChecks configChecks(Store store, SecretVault vault) {

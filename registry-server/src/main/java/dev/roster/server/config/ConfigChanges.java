@@ -1,9 +1,11 @@
 package dev.roster.server.config;
 
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,30 @@ public final class ConfigChanges {
         }
         boolean gone = release.entry().action() == Action.DELETED;
         return Optional.of(new ItemStatus(item, gone ? null : release));
+    }
+
+    /** Returns what to follow to learn that clients may get something else: current versions, details and gray releases. */
+    public static List<KeyRange> deliveryRanges() {
+        return List.of(ConfigKeys.details(), GrayMark.all(), ConfigKeys.heads());
+    }
+
+    /** Returns the item of a key of {@link #deliveryRanges}. */
+    public static ItemKey item(Key key) {
+        if (GrayMark.all().contains(key)) {
+            return GrayMark.item(key);
+        }
+        return ConfigKeys.details().contains(key) ? ConfigKeys.readDetails(key) : ConfigKeys.readHead(key);
+    }
+
+    /** Tells whether an item came or went, or got another format or other details. */
+    public static boolean changesMoreThanContent(KeyEvent event) {
+        if (!ConfigKeys.heads().contains(event.key())) {
+            return ConfigKeys.details().contains(event.key());
+        }
+        KeyValue before = event.previous();
+        KeyValue now = event.current();
+        return before == null || now == null
+                || ReleaseRecord.readEntry(before).format() != ReleaseRecord.readEntry(now).format();
     }
 
     private static boolean isSame(ReleaseEntry entry, @Nullable KeyValue previous) {

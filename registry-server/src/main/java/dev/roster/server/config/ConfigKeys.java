@@ -49,6 +49,16 @@ final class ConfigKeys {
         return Key.of(DETAILS + item);
     }
 
+    /** Returns the range of the details of all items. */
+    static KeyRange details() {
+        return KeyRange.prefix(DETAILS);
+    }
+
+    /** Reads the key of details. */
+    static ItemKey readDetails(Key key) {
+        return read(key.utf8().substring(DETAILS.length()));
+    }
+
     static Key version(ItemKey item, long version) {
         return Key.of(VERSION + item + '/' + HexFormat.of().toHexDigits(version));
     }

@@ -64,6 +64,14 @@ public record ItemDetails(SortedMap<String, String> labels, @Nullable String own
         }
     }
 
+    /** Returns these with what others say added; those win. The number stays. */
+    public ItemDetails with(ItemDetails others) {
+        SortedMap<String, String> all = new TreeMap<>(labels);
+        all.putAll(others.labels);
+        return new ItemDetails(all, others.owner == null ? owner : others.owner,
+                others.description == null ? description : others.description, number);
+    }
+
     /** Tells whether it says nothing. */
     public boolean isEmpty() {
         return labels.isEmpty() && owner == null && description == null;

@@ -20,6 +20,11 @@ public record ItemName(String value) implements Comparable<ItemName> {
         }
     }
 
+    /** Tells whether a text is one. */
+    public static boolean isValid(String text) {
+        return FORM.accepts(text);
+    }
+
     /** Compares character by character, which is the order of the keys. */
     @Override
     public int compareTo(ItemName other) {

@@ -16,7 +16,6 @@ import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -49,11 +48,10 @@ public final class ItemNotes {
     public ItemDetails set(Caller caller, ItemKey item, long expectedNumber, ItemDetails details) {
         caller.require(Role.EDITOR, item.place());
         Key key = ConfigKeys.details(item);
-        Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
-        long number = stored.map(ItemNotes::read).orElse(ItemDetails.NONE).number();
+        ReadView view = Outcome.await(store.linearizableView());
+        long number = read(view, item).number();
         ItemDetails next = numbered(details, expectedNumber + 1);
-        Compare unchanged = stored.map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        Compare unchanged = unchanged(view, item);
         if (number != expectedNumber || !Outcome
                 .await(store.commit(Txn.when(List.of(unchanged), new PutKey(key, write(next))))).succeeded()) {
             throw new VersionMismatchException(item, read(store.view(), item).number());
@@ -70,6 +68,13 @@ public final class ItemNotes {
     public static Operation put(ReadView view, ItemKey item, ItemDetails details) {
         ItemDetails next = numbered(details, read(view, item).number() + 1);
         return new PutKey(ConfigKeys.details(item), write(next)).withoutPrevious();
+    }
+
+    /** Returns what holds until something else is said of an item. */
+    public static Compare unchanged(ReadView view, ItemKey item) {
+        Key key = ConfigKeys.details(item);
+        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
+                .orElseGet(() -> Compare.absent(key));
     }
 
     private static ItemDetails numbered(ItemDetails details, long number) {

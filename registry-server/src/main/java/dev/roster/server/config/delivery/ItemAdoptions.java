@@ -88,7 +88,8 @@ public final class ItemAdoptions {
         Map<Map.Entry<String, String>, Integer> uses = new HashMap<>();
         items.forEach(one -> one.details().labels()
                 .forEach((key, value) -> uses.merge(Map.entry(key, value), 1, Integer::sum)));
-        return uses.entrySet().stream()
+        // A data id is a name, and would crowd out the labels that group items.
+        return uses.entrySet().stream().filter(use -> !use.getKey().getKey().startsWith("nacos/data-id"))
                 .map(use -> new LabelUse(use.getKey().getKey(), use.getKey().getValue(), use.getValue()))
                 .sorted(Comparator.comparingInt(LabelUse::items).reversed().thenComparing(LabelUse::key)
                         .thenComparing(LabelUse::value))

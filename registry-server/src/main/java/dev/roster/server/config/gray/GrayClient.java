@@ -5,6 +5,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,21 @@ public record GrayClient(@Nullable String instance, @Nullable String address, Ma
         }
         checkLabels(labels);
         labels = Map.copyOf(labels);
+    }
+
+    /** Returns a client that is known by its address, which is also its instance. What has no allowed form is left out. */
+    public static GrayClient at(String address, Map<String, String> labels) {
+        Map<String, String> allowed = labels.entrySet().stream()
+                .filter(label -> LABEL.matcher(label.getKey()).matches()
+                        && label.getValue().length() <= MAX_LABEL_CHARACTERS)
+                .sorted(Map.Entry.comparingByKey()).limit(MAX_LABELS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        try {
+            String plain = InetAddress.ofLiteral(address).getHostAddress();
+            return new GrayClient(INSTANCE.matcher(plain).matches() ? plain : null, plain, allowed);
+        } catch (IllegalArgumentException e) {
+            return new GrayClient(null, null, allowed);
+        }
     }
 
     static void checkInstance(String field, String instance) {

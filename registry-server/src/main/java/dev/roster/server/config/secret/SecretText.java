@@ -16,6 +16,7 @@ public final class SecretText {
 
     static final String TOKEN_END = "{/cipher}";
 
+    private static final Pattern MARKS = Pattern.compile(MARK, Pattern.LITERAL);
     private static final Pattern TOKENS = Pattern.compile("\\{cipher}rs1\\.[A-Za-z0-9_-]*");
 
     private SecretText() {}
@@ -28,6 +29,11 @@ public final class SecretText {
     /** Tells whether a text has an encrypted secret. */
     public static boolean hasToken(String text) {
         return text.contains(SecretToken.PREFIX);
+    }
+
+    /** Returns how many secrets a text has, encrypted or marked. */
+    public static long count(String text) {
+        return TOKENS.matcher(text).results().count() + MARKS.matcher(text).results().count();
     }
 
     /** Returns a text with a mask in place of each encrypted secret. */

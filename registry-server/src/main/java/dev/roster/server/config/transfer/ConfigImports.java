@@ -191,7 +191,8 @@ public final class ConfigImports {
                     throw new NothingToDoException(revision);
                 }
                 return new ChangePlan(caller.name(), plan.changes(), List.of(NamespaceRules.unchanged(view, to)),
-                        _ -> plan.further(view), ChangePlan.Size.PARTS);
+                        _ -> plan.further(view, reports.reading().source() == ImportSource.ROSTER),
+                        ChangePlan.Size.PARTS);
             }, (compares, operations) -> large.commit(compares, operations,
                     (done, total) -> progress.reached(Phase.STORING, done, total)));
         } catch (NothingToDoException e) {
@@ -208,7 +209,10 @@ public final class ConfigImports {
      * trying.
      */
     private ImportPlan plan(Caller caller, ReadView view, NamespaceName to, Findings findings, ImportOptions options) {
-        return ImportPlan.of(new ConfigView(view), to, findings.candidates(), options.conflict(),
+        List<ImportPlan.Candidate> placed = NacosReader.place(view, to, findings.candidates());
+        placed.stream().filter(one -> !findings.has(one.name()))
+                .forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
+        return ImportPlan.of(new ConfigView(view), to, placed, options.conflict(),
                 release -> caller.readsSecrets(to) ? markedIfReadable(release) : release.content());
     }
 

@@ -99,6 +99,11 @@ final class Findings {
         rest.add(new ImportedItem(entry, null, Outcome.IGNORED, null, null, reason, null, null));
     }
 
+    /** Tells whether an item of a name was found. */
+    boolean has(ItemName name) {
+        return candidates.containsKey(name);
+    }
+
     /** Returns the items, by name. */
     Collection<Candidate> candidates() {
         return candidates.values();

@@ -119,8 +119,12 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         return steps.stream().filter(Step::isChange).map(Step::change).toList();
     }
 
-    /** Returns what is to be done beside the changes, given what is there. */
-    List<Operation> further(ReadView view) {
+    /**
+     * Returns what is to be done beside the changes, given what is there.
+     *
+     * @param allDetails whether the source knows owners and labels; if not, those that are there stay
+     */
+    List<Operation> further(ReadView view, boolean allDetails) {
         List<Operation> operations = new ArrayList<>();
         for (Step step : steps) {
             ReleaseEntry current = step.current;
@@ -128,7 +132,8 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                 operations.add(ItemHistory.forgetBefore(step.key, current.version() + 1));
             }
             if (step.isChange() && !step.candidate.details().isEmpty()) {
-                operations.add(ItemNotes.put(view, step.key, step.candidate.details()));
+                ItemDetails kept = allDetails ? ItemDetails.NONE : ItemNotes.read(view, step.key);
+                operations.add(ItemNotes.put(view, step.key, kept.with(step.candidate.details())));
             }
         }
         return operations;

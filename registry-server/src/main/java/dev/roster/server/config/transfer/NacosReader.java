@@ -1,16 +1,24 @@
 package dev.roster.server.config.transfer;
 
-import dev.roster.server.config.ItemDetails;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.DocumentFile.Found;
+import dev.roster.server.config.transfer.ImportPlan.Candidate;
+import dev.roster.server.store.ReadView;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Reads what the console of Nacos exports: {@code group/dataId} for each configuration, and beside them either
@@ -23,7 +31,6 @@ final class NacosReader implements SourceReader {
     static final String DESCRIPTION = ".metadata.yml";
     static final String OLD_DESCRIPTION = ".meta.yml";
 
-    private static final String DEFAULT_GROUP = "DEFAULT_GROUP";
     private static final Pattern GROUP = Pattern.compile("[A-Z0-9_]+_GROUP");
 
     @Override
@@ -45,7 +52,7 @@ final class NacosReader implements SourceReader {
             } else if (!isInGroup(entry.path())) {
                 addOther(entry, findings);
             } else if (old || description != null) {
-                add(entry, description, options, findings);
+                add(entry, Objects.requireNonNullElse(description, Map.of()), options, findings);
             } else {
                 findings.addFlaw(entry.place(), null,
                         ImportFlaw.of("is not described", "an entry for it in " + DESCRIPTION));
@@ -80,39 +87,50 @@ final class NacosReader implements SourceReader {
         return path.indexOf('/') >= 0 && path.indexOf('/') == path.lastIndexOf('/');
     }
 
-    private static void add(ArchiveEntry entry, @Nullable Map<String, String> description, SourceOptions options,
+    private static void add(ArchiveEntry entry, Map<String, String> description, SourceOptions options,
             Findings findings) {
-        DocumentFile file = DocumentFile.of(entry.name()).orElse(null);
-        DocumentFormat other = options.format() == null ? DocumentFormat.TEXT : options.format();
-        DocumentFormat named = file == null ? other : file.format();
-        DocumentFormat said = description == null ? named : format(description.get("type"), named);
-        String stem = file == null || options.keepExtensions() ? entry.name() : file.stem();
-        String name = entry.folder().equals(DEFAULT_GROUP) ? stem : entry.folder() + "." + stem;
-        boolean unsaid = file == null && said == DocumentFormat.TEXT && options.format() == null;
+        NacosName name;
+        try {
+            name = new NacosName(entry.folder(), entry.name());
+        } catch (InvalidArgumentException e) {
+            findings.addFlaw(entry.place(), null, ImportFlaw.of("has the name " + e.value(), e.expected()));
+            return;
+        }
+        Optional<NacosType> said = NacosType.find(description.getOrDefault("type", ""), name)
+                .or(() -> Optional.ofNullable(options.format()).map(NacosType::of));
+        NacosType type = said.orElse(NacosType.TEXT);
+        ItemName item = name.items().stream().filter(one -> !(options.keepExtensions() && name.isShortenedIn(one)))
+                .filter(one -> !findings.has(one)).findFirst().orElse(name.items().getLast());
         String takenFor = "data id " + entry.name() + " of the group " + entry.folder()
-                + (unsaid ? ", as text since nothing says its format" : "");
-        findings.addFile(entry, name, text -> {
-            boolean list = JsonList.isOne(said, text);
-            return new Found(list ? DocumentFormat.TEXT : said, text, details(description),
+                + (said.isEmpty() ? ", as text since nothing says its format" : "");
+        findings.addFile(entry, item.value(), text -> {
+            boolean list = JsonList.isOne(type.format(), text);
+            DocumentFormat format = list ? DocumentFormat.TEXT : type.format();
+            return new Found(format, text, type.details(name, format, description.getOrDefault("desc", "")),
                     list ? takenFor + ", " + JsonList.TAKEN_FOR : takenFor);
         });
     }
 
-    private static ItemDetails details(@Nullable Map<String, String> description) {
-        String text = description == null ? "" : description.getOrDefault("desc", "");
-        return text.isEmpty() ? ItemDetails.NONE : new ItemDetails(new TreeMap<>(), null, text, 0);
+    /** Renames candidates, so that each goes to the item that has its data id already, and none to that of another data id. */
+    static List<Candidate> place(ReadView view, NamespaceName to, Collection<Candidate> candidates) {
+        Set<ItemName> wanted = candidates.stream().map(Candidate::name).collect(Collectors.toCollection(HashSet::new));
+        List<Candidate> placed = new ArrayList<>();
+        for (Candidate one : candidates) {
+            ItemName item = NacosName.labeled(one.name(), one.details())
+                    .flatMap(name -> place(view, name, new ItemKey(to, one.name()), wanted))
+                    .map(ItemKey::name).orElse(one.name());
+            wanted.add(item);
+            placed.add(
+                    new Candidate(one.entry(), item, one.publication(), one.details(), one.encoding(), one.takenFor()));
+        }
+        return placed;
     }
 
-    /** Nacos says {@code text} when nobody has said anything, and its clients go by the extension. */
-    private static DocumentFormat format(@Nullable String type, DocumentFormat named) {
-        return switch (Objects.requireNonNullElse(type, "").toLowerCase(Locale.ROOT)) {
-            case "yaml", "yml" -> DocumentFormat.YAML;
-            case "properties" -> DocumentFormat.PROPERTIES;
-            case "json" -> DocumentFormat.JSON;
-            case "toml" -> DocumentFormat.TOML;
-            case "xml" -> DocumentFormat.XML;
-            case "html" -> DocumentFormat.TEXT;
-            default -> named;
-        };
+    private static Optional<ItemKey> place(ReadView view, NacosName name, ItemKey proposed, Set<ItemName> wanted) {
+        List<ItemKey> items = name.items(proposed.namespace());
+        return items.stream().filter(item -> NacosName.labeled(view, item).equals(Optional.of(name))).findFirst()
+                .or(() -> items.stream().dropWhile(item -> !item.equals(proposed))
+                        .filter(item -> item.equals(proposed) || !wanted.contains(item.name()))
+                        .filter(item -> NacosName.labeled(view, item).isEmpty()).findFirst());
     }
 }

@@ -1,0 +1,178 @@
+package dev.roster.server.config.nacos;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigChanges;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemDetails;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.gray.GrayClient;
+import dev.roster.server.config.gray.GrayView;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.config.transfer.NacosType;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads items by group and data id. May be used by any thread; reading a secret may wait for its key. */
+public final class NacosItems {
+
+    private final Store store;
+    private final ConfigSecrets secrets;
+
+    /** One is enough: all who follow a namespace ask at the same time. Guarded by this. */
+    private @Nullable Listing last;
+
+    /**
+     * The version of an item that one client is to have, without its content.
+     *
+     * @param gray whether it is that of a gray release
+     */
+    public record Document(NacosName name, ItemKey item, ReleaseEntry entry, ItemDetails details, boolean gray) {
+
+        public NacosType type() {
+            return NacosType.of(entry.format(), details);
+        }
+    }
+
+    private record Listing(NamespaceName namespace, Revision revision, Map<NacosName, ItemKey> items) {
+
+        boolean isAsNewAs(ReadView view) {
+            return revision.value() >= view.revision().value()
+                    || ConfigChanges.deliveryRanges().stream().allMatch(range -> view.isUnchanged(range, revision));
+        }
+    }
+
+    /** Makes it. */
+    public NacosItems(Store store, ConfigSecrets secrets) {
+        this.store = store;
+        this.secrets = secrets;
+    }
+
+    /** Returns the digest by which Nacos compares contents. */
+    public static String md5(String content) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("MD5").digest(content.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no MD5, which Nacos' clients need", e);
+        }
+    }
+
+    /** Begins to read once the replica has every acknowledged change. The future completes on a thread of the store. */
+    public CompletableFuture<Reading> read(Caller caller, NamespaceName namespace, GrayClient client) {
+        caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
+        return store.linearizableView().thenApply(view -> new Reading(view, caller, namespace, client));
+    }
+
+    Reading read(ReadView view, Caller caller, NamespaceName namespace) {
+        return new Reading(view, caller, namespace, GrayClient.UNKNOWN);
+    }
+
+    /** An item with the labels of the name wins; else the one with the longest name that has no labels. */
+    private static Optional<ItemKey> resolve(ReadView view, NamespaceName namespace, NacosName name) {
+        ConfigView config = new ConfigView(view);
+        List<ItemKey> existing = name.items(namespace).stream().filter(item -> config.currentSince(item).isPresent())
+                .toList();
+        return existing.stream().filter(item -> NacosName.labeled(view, item).equals(Optional.of(name))).findFirst()
+                .or(() -> existing.reversed().stream().filter(item -> NacosName.labeled(view, item).isEmpty())
+                        .filter(item -> name.meansUnlabeled(item.name(), config.findLast(item).orElseThrow().format()))
+                        .findFirst());
+    }
+
+    private synchronized Listing listing(ReadView view, NamespaceName namespace) {
+        if (last == null || !last.namespace.equals(namespace) || !last.isAsNewAs(view)) {
+            ConfigView config = new ConfigView(view);
+            Map<NacosName, ItemKey> items = new LinkedHashMap<>();
+            for (ItemKey item : config.itemKeys(namespace, null, _ -> true, Integer.MAX_VALUE)) {
+                NacosName name = NacosName.labeled(view, item).orElseGet(
+                        () -> NacosName.unlabeled(item.name(), config.findLast(item).orElseThrow().format()));
+                items.merge(name, item, (first, _) -> resolve(view, namespace, name).orElse(first));
+            }
+            last = new Listing(namespace, view.revision(), items);
+        }
+        return last;
+    }
+
+    /** A namespace at one revision, as one caller sees it. Immutable. */
+    public final class Reading {
+
+        private final ReadView view;
+        private final Caller caller;
+        private final NamespaceName namespace;
+        private final GrayClient client;
+
+        private Reading(ReadView view, Caller caller, NamespaceName namespace, GrayClient client) {
+            this.view = view;
+            this.caller = caller;
+            this.namespace = namespace;
+            this.client = client;
+        }
+
+        /** Returns the same at the revision that the replica has now. */
+        public Reading again() {
+            return new Reading(store.view(), caller, namespace, client);
+        }
+
+        /** Returns what a name means. A caller who may not read it is refused, whether it exists or not. */
+        public Optional<Document> find(NacosName name) {
+            Optional<ItemKey> found = resolve(view, namespace, name);
+            caller.require(Role.READER, found.orElseGet(() -> readable(name)).place());
+            return found.map(item -> document(name, item));
+        }
+
+        /** Returns a content with its secrets in the clear. A caller who may not read them is refused: it would use the masks. */
+        public String content(Document document) {
+            Release release = new ConfigView(view).getRelease(document.item, document.entry.version());
+            if (SecretText.hasToken(release.content())) {
+                caller.requireSecrets(namespace, "item " + document.item);
+            }
+            return secrets.show(release, SecretForm.PLAIN).content();
+        }
+
+        public boolean showsSecrets() {
+            return caller.readsSecrets(namespace);
+        }
+
+        /** Lists names that the caller may read, in the order of their items, at this revision or a later one. */
+        public List<NacosName> names(Predicate<NacosName> wanted) {
+            return listing(view, namespace).items.entrySet().stream()
+                    .filter(one -> wanted.test(one.getKey()) && caller.may(Role.READER, one.getValue().place()))
+                    .map(Map.Entry::getKey).toList();
+        }
+
+        private ItemKey readable(NacosName name) {
+            List<ItemKey> items = name.items(namespace);
+            return items.stream().filter(item -> caller.may(Role.READER, item.place())).findFirst()
+                    .orElse(items.getFirst());
+        }
+
+        private Document document(NacosName name, ItemKey item) {
+            ConfigView config = new ConfigView(view);
+            ReleaseEntry current = config.findLast(item).orElseThrow();
+            ReleaseEntry entry = config.grayVersion(item).isPresent()
+                    ? new GrayView(view, client).getRelease(item).entry()
+                    : current;
+            return new Document(name, item, entry, ItemNotes.read(view, item), entry.version() != current.version());
+        }
+    }
+}

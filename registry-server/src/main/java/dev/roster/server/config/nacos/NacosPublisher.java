@@ -1,0 +1,166 @@
+package dev.roster.server.config.nacos;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemDetails;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.nacos.NacosItems.Document;
+import dev.roster.server.config.nacos.NacosItems.Reading;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.config.transfer.NacosType;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.ReadView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Publishes and removes by group and data id, under all rules of the namespace. May be used by any thread; waits for the store. */
+public final class NacosPublisher {
+
+    private final ConfigReleases releases;
+    private final NacosItems items;
+
+    /**
+     * What a client publishes. What it does not say is empty.
+     *
+     * @param casMd5 digest that the present content must have, if there is one
+     */
+    public record Edit(NacosName name, String content, String type, String description, String casMd5) {}
+
+    /** Makes it. */
+    public NacosPublisher(ConfigReleases releases, NacosItems items) {
+        this.releases = releases;
+        this.items = items;
+    }
+
+    /** Publishes, without a new version if nothing would change. Returns false if the digest is not the expected one. */
+    public boolean publish(Caller caller, NamespaceName namespace, Edit edit) {
+        return commit(caller, namespace, view -> {
+            Reading reading = items.read(view, caller, namespace);
+            Optional<Document> present = reading.find(edit.name);
+            return present.isPresent()
+                    ? replace(view, caller, reading, present.get(), edit)
+                    : create(view, caller, namespace, edit);
+        });
+    }
+
+    /** Deletes the item of a name, if there is one. */
+    public void remove(Caller caller, NamespaceName namespace, NacosName name) {
+        commit(caller, namespace, view -> {
+            Document present = items.read(view, caller, namespace).find(name)
+                    .orElseThrow(() -> new NoChangeException(true));
+            caller.require(Role.EDITOR, present.item().place());
+            return plan(view, caller, name, new ItemChange.Delete(present.item(), present.entry().version(), null),
+                    ItemDetails.NONE);
+        });
+    }
+
+    private boolean commit(Caller caller, NamespaceName namespace, Function<ReadView, ChangePlan> planner) {
+        caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        try {
+            releases.commit(planner);
+            return true;
+        } catch (NoChangeException e) {
+            return e.asWanted;
+        }
+    }
+
+    private static ChangePlan create(ReadView view, Caller caller, NamespaceName namespace, Edit edit) {
+        ItemKey item = vacancy(view, namespace, edit.name);
+        caller.require(Role.EDITOR, item.place());
+        NacosType type = NacosType.find(edit.type, edit.name).orElse(NacosType.TEXT);
+        Publication publication = typedOrText(type, edit.content);
+        return plan(view, caller, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
+                type.details(edit.name, publication.format(), edit.description));
+    }
+
+    private static ChangePlan replace(ReadView view, Caller caller, Reading reading, Document present, Edit edit) {
+        caller.require(Role.EDITOR, present.item().place());
+        if (!edit.casMd5.isEmpty() && !edit.casMd5.equals(NacosItems.md5(reading.content(present)))) {
+            throw new NoChangeException(false);
+        }
+        NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
+        DocumentFormat before = present.entry().format();
+        // Applications may take properties from it, which they would lose if it became text.
+        Publication publication = before == DocumentFormat.TEXT
+                ? typedOrText(type, edit.content)
+                : new Publication(type.format(), edit.content, null);
+        ItemDetails details = type.details(edit.name, publication.format(), edit.description);
+        String stored = new ConfigView(view).getRelease(present.item()).content();
+        if (publication.format() == before && publication.content().equals(stored)
+                && present.details().with(details).equals(present.details())) {
+            throw new NoChangeException(true);
+        }
+        requireSecretsKept(stored, edit.content);
+        return plan(view, caller, edit.name,
+                new ItemChange.Publish(present.item(), publication, new Expectation.Version(present.entry().version())),
+                details);
+    }
+
+    /** Clients get secrets without their marks. What they edit and give back would be stored in the clear. */
+    private static void requireSecretsKept(String stored, String content) {
+        if (SecretText.hasToken(stored) && SecretText.count(content) < SecretText.count(stored)) {
+            throw new InvalidArgumentException("content", SecretText.count(content) + " secrets",
+                    "each of the " + SecretText.count(stored) + " secrets of the item marked with " + SecretText.MARK
+                            + "; remove a secret in Roster's console");
+        }
+    }
+
+    /** A deleted item stays with its name, so that its history goes on and it can be brought back. */
+    private static ItemKey vacancy(ReadView view, NamespaceName namespace, NacosName name) {
+        ConfigView config = new ConfigView(view);
+        List<ItemKey> absent = name.items(namespace).stream().filter(item -> config.currentSince(item).isEmpty())
+                .toList();
+        return absent.stream().filter(item -> NacosName.labeled(view, item).equals(Optional.of(name))).findFirst()
+                .or(() -> absent.stream().filter(item -> NacosName.labeled(view, item).isEmpty()).findFirst())
+                .orElseThrow(() -> new InvalidArgumentException("dataId", name.dataId(),
+                        "another one, since others have the items " + name.items()));
+    }
+
+    /** Nacos takes any content for any type. */
+    private static Publication typedOrText(NacosType type, String content) {
+        try {
+            return new Publication(type.format(), content, null);
+        } catch (InvalidDocumentException e) {
+            return new Publication(DocumentFormat.TEXT, content, null);
+        }
+    }
+
+    private static ChangePlan plan(ReadView view, Caller caller, NacosName name, ItemChange change, ItemDetails added) {
+        NamespaceName namespace = change.item().namespace();
+        NamespaceRules.requireNoReview(view, namespace);
+        List<Compare> compares = new ArrayList<>(List.of(NamespaceRules.unchanged(view, namespace)));
+        name.items(namespace).forEach(item -> compares.add(ItemNotes.unchanged(view, item)));
+        ItemDetails before = ItemNotes.read(view, change.item());
+        ItemDetails after = before.with(added);
+        return new ChangePlan(caller.name(), List.of(change), compares,
+                _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)));
+    }
+
+    /** Ends a commit that is to change nothing; never leaves this class. */
+    private static final class NoChangeException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final boolean asWanted;
+
+        NoChangeException(boolean asWanted) {
+            super("no change", null, false, false);
+            this.asWanted = asWanted;
+        }
+    }
+}
