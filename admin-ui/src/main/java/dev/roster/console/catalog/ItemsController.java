@@ -39,6 +39,15 @@ class ItemsController {
      */
     record Row(AdoptionSummary item, String address, @Nullable String heading, @Nullable BindingError error,
             @Nullable ChangeSetSummary changeSet) {
+        /** Returns data id and group of an item that came from Nacos or its clients. */
+        public @Nullable String nacosName() {
+            String dataId = item.labels().get("nacos/data-id");
+            return dataId == null
+                    ? null
+                    : dataId + item.labels().getOrDefault("nacos/data-id-rest", "") + " · "
+                            + item.labels().getOrDefault("nacos/group", "DEFAULT_GROUP");
+        }
+
         public String status() {
             return key(item.status());
         }

@@ -42,6 +42,8 @@ class ImportPagesTest extends ChangesTest {
         assertThat(stored("/configs/cart")).contains("café");
         browser.open(preview);
         assertThat(browser.notice()).startsWith("The file is no longer here");
+        browser.open(preview.substring(0, preview.indexOf("/imports")) + "/configs?q=cart.yaml");
+        assertThat(shown("#items")).contains("cart.yaml · DEFAULT_GROUP").doesNotContain("orders");
     }
 
     @Test
