@@ -1,0 +1,31 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.ItemSignals;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.nacos.NacosPublisher;
+import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.nacos.Calls;
+import dev.roster.server.protocol.nacos.config.ConfigCalls;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.ThreadFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Configuration for Nacos' clients. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol(Protocol.NACOS)
+class NacosConfigConfiguration {
+
+    @Bean
+    Calls nacosConfigCalls(Store store, ConfigReleases releases, ConfigSecrets secrets, ItemSignals signals,
+            HeavyWork heavy, MeterRegistry meters) {
+        NacosItems items = new NacosItems(store, secrets);
+        ThreadFactory readers = Thread.ofVirtual().name("nacos-config").factory();
+        return new ConfigCalls(items, new NacosPublisher(releases, items), signals, heavy,
+                task -> readers.newThread(task).start(), meters);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.roster.server.protocol.nacos.config;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.gray.GrayClient;
+import dev.roster.server.config.nacos.NacosItems.Document;
+import dev.roster.server.config.nacos.NacosItems.Reading;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.nacos.Call;
+import dev.roster.server.protocol.nacos.Fields;
+import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.NacosError;
+import dev.roster.server.protocol.nacos.Reply;
+import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.security.Caller;
+import dev.roster.server.web.ProblemKind;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Configuration in the open API v1, v2 and v3. Thread-safe. */
+final class ConfigEndpoints {
+
+    private static final String V1 = "/v1/cs/configs";
+    private static final String V2 = "/v2/cs/config";
+    private static final String V3 = "/v3/admin/cs/config";
+
+    private static final Operation SEARCH = Operation.read("config.search");
+
+    private static final int NOT_FOUND = 20_004;
+    private static final int CONFLICT = 20_005;
+
+    private static final int DEFAULT_PAGE_SIZE = 100;
+    private static final int MAX_PAGE_SIZE = 10_000;
+    private static final int MAX_PAGE_CHARACTERS = 2 * Publication.MAX_CONTENT_BYTES;
+
+    private final Configs configs;
+
+    ConfigEndpoints(Configs configs) {
+        this.configs = configs;
+    }
+
+    List<Call<Reply>> calls() {
+        return List.of(
+                Call.http("GET", V1, Configs.GET, this::getV1)
+                        .withOperation(fields -> fields.has("search") ? SEARCH : Configs.GET),
+                Call.http("GET", V2, Configs.GET,
+                        (caller, request) -> deliver(caller, request,
+                                (reading, found) -> Reply.result(reading.content(found)))),
+                Call.http("GET", "/v3/client/cs/config", Configs.GET,
+                        (caller, request) -> deliver(caller, request,
+                                (reading, found) -> Reply.result(configs.answer(reading, found)))),
+                Call.http("GET", V3, Configs.GET, (caller, request) -> detail(caller, request, Reply::result)),
+                Call.http("GET", V3 + "/list", SEARCH, (caller, request) -> search(caller, request, Reply::result)),
+                publish(V1, Reply.json(true)), publish(V2, Reply.result(true)), publish(V3, Reply.result(true)),
+                remove(V1, Reply.json(true)), remove(V2, Reply.result(true)), remove(V3, Reply.result(true)));
+    }
+
+    private Call<Reply> publish(String path, Reply done) {
+        return Call.http("POST", path, Configs.PUBLISH, (caller, request) -> {
+            if (!configs.publish(caller, request, request.fields())) {
+                throw new NacosError(ProblemKind.CONFLICT, CONFLICT, Configs.CAS_FAILED);
+            }
+            return completedFuture(done);
+        });
+    }
+
+    private Call<Reply> remove(String path, Reply done) {
+        return Call.http("DELETE", path, Configs.REMOVE, (caller, request) -> {
+            configs.remove(caller, request);
+            return completedFuture(done);
+        });
+    }
+
+    private CompletableFuture<Reply> getV1(Caller caller, Request request) {
+        if (request.fields().has("search")) {
+            return search(caller, request, Reply::json);
+        }
+        return request.fields().text("show").equals("all")
+                ? detail(caller, request, Reply::json)
+                : deliver(caller, request, this::raw);
+    }
+
+    /** Always plain text, so that no browser runs what was published as HTML. */
+    private Reply raw(Reading reading, Document found) {
+        return Reply.text(reading.content(found)).withHeader("Content-MD5", configs.md5(reading, found))
+                .withHeader("Config-Type", found.type().word())
+                .withHeader("Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME
+                        .format(found.entry().publishedAt().atOffset(ZoneOffset.UTC)));
+    }
+
+    private CompletableFuture<Reply> deliver(Caller caller, Request request,
+            BiFunction<Reading, Document, Reply> form) {
+        NacosName name = Configs.name(request.fields());
+        return read(caller, request, Configs.client(request, Map.of()),
+                reading -> form.apply(reading, get(reading, name)));
+    }
+
+    /** Whoever manages configuration sees the current version, also during a gray release. */
+    private CompletableFuture<Reply> detail(Caller caller, Request request, Function<Object, Reply> form) {
+        NacosName name = Configs.name(request.fields());
+        return read(caller, request, GrayClient.UNKNOWN, reading -> {
+            Document found = get(reading, name);
+            return form.apply(describe(request, found).setAll(configs.answer(reading, found)));
+        });
+    }
+
+    private CompletableFuture<Reply> search(Caller caller, Request request, Function<Object, Reply> form) {
+        Fields fields = request.fields();
+        for (String filter : List.of("appName", "config_tags", "configTags", "config_detail", "configDetail", "type",
+                "types")) {
+            if (fields.has(filter)) {
+                throw new InvalidArgumentException(filter, fields.text(filter), "none: search by dataId and group");
+            }
+        }
+        NamePattern pattern = new NamePattern(request.tenant(), Configs.group(fields, "*"), fields.text("dataId", "*"));
+        int number = fields.number("pageNo", 1, Integer.MAX_VALUE, 1);
+        int size = fields.number("pageSize", 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
+        return read(caller, request, GrayClient.UNKNOWN, reading -> {
+            List<NacosName> names = reading.names(pattern::matches);
+            ObjectNode page = Json.object().put("totalCount", names.size()).put("pageNumber", number)
+                    .put("pagesAvailable", Math.ceilDiv(names.size(), size));
+            fill(page.putArray("pageItems"), request, reading,
+                    names.stream().skip((number - 1L) * size).limit(size).flatMap(name -> reading.find(name).stream())
+                            .toList());
+            return form.apply(page);
+        });
+    }
+
+    private void fill(ArrayNode page, Request request, Reading reading, List<Document> documents) {
+        int characters = 0;
+        for (Document document : documents) {
+            ObjectNode item = describe(request, document);
+            configs.unlessWithheld(() -> configs.answer(reading, document)).ifPresent(item::setAll);
+            characters += item.path("content").asString("").length() + item.path("desc").asString("").length();
+            if (characters > MAX_PAGE_CHARACTERS) {
+                throw new InvalidArgumentException("pageSize", documents.size(),
+                        "a smaller one: a page holds at most " + MAX_PAGE_CHARACTERS + " characters of content");
+            }
+            page.add(item);
+        }
+    }
+
+    private CompletableFuture<Reply> read(Caller caller, Request request, GrayClient client,
+            Function<Reading, Reply> work) {
+        return configs.read(caller, request, client,
+                reading -> work.apply(reading).withHeader("Cache-Control", "no-cache,no-store"));
+    }
+
+    private static Document get(Reading reading, NacosName name) {
+        return reading.find(name)
+                .orElseThrow(() -> new NacosError(ProblemKind.CONFIG_NOT_FOUND, NOT_FOUND, Configs.NOT_FOUND));
+    }
+
+    /** Has group and tenant by their names of v1 and of v3. */
+    private static ObjectNode describe(Request request, Document found) {
+        return Json.object().put("dataId", found.name().dataId()).put("group", found.name().group())
+                .put("groupName", found.name().group())
+                .put("tenant", request.tenant()).put("namespaceId", request.tenant()).put("type", found.type().word())
+                .put("desc", found.details().description())
+                .put("modifyTime", found.entry().publishedAt().toEpochMilli());
+    }
+}

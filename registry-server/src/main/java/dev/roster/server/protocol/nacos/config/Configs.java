@@ -1,0 +1,206 @@
+package dev.roster.server.protocol.nacos.config;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.gray.GrayClient;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.nacos.NacosItems.Document;
+import dev.roster.server.config.nacos.NacosItems.Reading;
+import dev.roster.server.config.nacos.NacosPublisher;
+import dev.roster.server.config.nacos.NacosPublisher.Edit;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.nacos.Fields;
+import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.CallerQuota;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What gRPC and HTTP have in common: requests become reads and changes of items. Thread-safe. */
+final class Configs {
+
+    static final Operation GET = Operation.read("config.get");
+    static final Operation LISTEN = Operation.read("config.listen");
+    static final Operation PUBLISH = Operation.audited("config.publish", "config.publish").blocking();
+    static final Operation REMOVE = Operation.audited("config.remove", "config.delete").blocking();
+
+    static final String NOT_FOUND = "config data not exist";
+    static final String CAS_FAILED = "The content has another md5 than casMd5; get it again";
+
+    /** Most names that one connection or long poll listens to. Java's client begins another at 3,000. */
+    static final int MAX_LISTENERS = 10_000;
+
+    /** About what is kept for each of them. */
+    static final long LISTENER_BYTES = 2048;
+
+    private static final int MAX_DIGESTS = 20_000;
+
+    /** What a client puts before the labels of {@code nacos.app.conn.labels}. */
+    private static final String OWN_LABEL = "app_";
+
+    private final NacosItems items;
+    private final NacosPublisher publisher;
+    private final HeavyWork heavy;
+    private final Executor readers;
+    private final Counter withheld;
+    private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
+            .build();
+
+    private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
+
+    Configs(NacosItems items, NacosPublisher publisher, HeavyWork heavy, Executor readers, MeterRegistry meters) {
+        this.items = items;
+        this.publisher = publisher;
+        this.heavy = heavy;
+        this.readers = readers;
+        this.withheld = Counter.builder("roster.protocol.nacos.config.withheld")
+                .description("Times that a client of Nacos listened to or listed an item that it could not be given")
+                .register(meters);
+    }
+
+    /** Returns the name in a request, which must not ask for a variant of it. */
+    static NacosName name(Fields fields) {
+        refuseVariant("tag", fields.text("tag"));
+        refuseVariant("beta", fields.flag("beta", false) ? "true" : "");
+        return new NacosName(group(fields, NacosName.DEFAULT_GROUP), fields.required("dataId"));
+    }
+
+    static String group(Fields fields, String absent) {
+        return fields.text("group", fields.text("groupName", absent));
+    }
+
+    /** Returns who makes a request, for gray releases. */
+    static GrayClient client(Request request, Map<String, String> connectionLabels) {
+        Map<String, String> labels = new HashMap<>(Map.of("AppName", request.header("Client-AppName")));
+        connectionLabels.forEach((name, value) -> labels
+                .put(name.startsWith(OWN_LABEL) ? name.substring(OWN_LABEL.length()) : name, value));
+        // It differs between the connections of one client, which must all get the same.
+        labels.remove("taskId");
+        return GrayClient.at(request.clientIp(), labels);
+    }
+
+    /** Refuses a listener of another tenant than the one for which the request was let in. */
+    static void requireTenant(Request request, String tenant) {
+        if (!tenant.equals(request.tenant())) {
+            throw new InvalidArgumentException("tenant", tenant, "the same tenant for all listeners of a request");
+        }
+    }
+
+    /** Returns all items that some names may mean, as far as the caller may read them. */
+    static List<ItemKey> readable(Caller caller, NamespaceName namespace, Collection<NacosName> names) {
+        return names.stream().flatMap(name -> name.items(namespace).stream())
+                .filter(item -> caller.may(Role.READER, item.place())).toList();
+    }
+
+    static void requireRoom(int listeners) {
+        if (listeners > MAX_LISTENERS) {
+            throw new InvalidArgumentException("listeners", listeners,
+                    "at most " + MAX_LISTENERS + " for a connection or long poll");
+        }
+    }
+
+    /** Reads what is acknowledged by now, on a thread that may wait. A client that hears of no item drops its own copy. */
+    <T> CompletableFuture<T> read(Caller caller, Request request, GrayClient client, Function<Reading, T> work) {
+        return items.read(caller, request.namespace(), client).thenApplyAsync(work, readers);
+    }
+
+    String md5(Reading reading, Document document) {
+        return digests.get(new Shown(document.item(), document.entry().contentHash(), reading.showsSecrets()),
+                _ -> NacosItems.md5(reading.content(document)));
+    }
+
+    /** Returns the names whose md5 is not the client's. One that it cannot get is left out, or it would ask without end. */
+    List<NacosName> changed(Reading reading, Map<NacosName, String> known) {
+        return known.keySet().stream()
+                .filter(name -> unlessWithheld(() -> reading.find(name).map(found -> md5(reading, found)).orElse(""))
+                        .filter(md5 -> !md5.equals(known.get(name))).isPresent())
+                .toList();
+    }
+
+    /** Reads one of many, which must not spoil the answer for the others. */
+    <T> Optional<T> unlessWithheld(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (ForbiddenException | SecretException e) {
+            withheld.increment();
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a configuration as gRPC and the client API v3 give it. */
+    ObjectNode answer(Reading reading, Document document) {
+        return Json.object().put("content", reading.content(document)).put("md5", md5(reading, document))
+                .put("contentType", document.type().word())
+                .put("lastModified", document.entry().publishedAt().toEpochMilli()).put("beta", document.gray());
+    }
+
+    /**
+     * Publishes, and waits for it.
+     *
+     * @param additions has what is said beside name and content
+     * @return false if {@code casMd5} is not that of the content
+     */
+    boolean publish(Caller caller, Request request, Fields additions) {
+        for (String variant : List.of("tag", "betaIps", "grayName")) {
+            refuseVariant(variant, additions.text(variant, request.header(variant)));
+        }
+        if (additions.has("encryptedDataKey")) {
+            throw new InvalidArgumentException("encryptedDataKey", null,
+                    "none: take the encryption plugin out, and mark values with " + SecretText.MARK);
+        }
+        Fields fields = request.fields();
+        Edit edit = new Edit(name(fields), fields.required("content"), additions.text("type"), additions.text("desc"),
+                fields.text("casMd5", request.header("casMd5")));
+        return inTurn(caller, () -> publisher.publish(caller, request.namespace(), edit));
+    }
+
+    /** Removes, and waits for it. */
+    void remove(Caller caller, Request request) {
+        publisher.remove(caller, request.namespace(), name(request.fields()));
+    }
+
+    /** Checking a document is heavy work. The entry of the audit log goes along to its thread. */
+    private boolean inTurn(Caller caller, Supplier<Boolean> change) {
+        Optional<AuditContext.Act> act = AuditContext.current();
+        try {
+            return heavy.call(CallerQuota.holder(caller),
+                    () -> act.isPresent()
+                            ? AuditContext.during(act.get(), change)
+                            : AuditContext.outside(change));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
+        } catch (Exception e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** To ignore it would give everybody what was meant for a few. */
+    private static void refuseVariant(String field, String value) {
+        if (!value.isEmpty()) {
+            throw new InvalidArgumentException(field, value, "none: begin a gray release in Roster instead");
+        }
+    }
+}

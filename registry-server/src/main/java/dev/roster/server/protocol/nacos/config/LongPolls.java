@@ -1,0 +1,140 @@
+package dev.roster.server.protocol.nacos.config;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.ItemSignals;
+import dev.roster.server.config.ItemSignals.Subscription;
+import dev.roster.server.config.nacos.NacosItems.Reading;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.Peer;
+import dev.roster.server.protocol.nacos.Call;
+import dev.roster.server.protocol.nacos.Fields;
+import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.Reply;
+import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.security.Caller;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** How clients 1.x listen: they send the md5 of all they have, and the answer waits until one differs. Thread-safe. */
+final class LongPolls {
+
+    private static final String FIELD = "Listening-Configs";
+    private static final String TIMEOUT = "Long-Pulling-Timeout";
+    private static final String END_OF_ENTRY = "\u0001";
+    private static final String END_OF_WORD = "\u0002";
+
+    /** By which the answer comes before the client gives up. */
+    private static final int MARGIN_MILLIS = 500;
+    private static final int MAX_WAIT_MILLIS = 120_000;
+
+    private final Configs configs;
+    private final ItemSignals signals;
+    private final Executor readers;
+
+    private record Entry(NacosName name, String md5, String tenant) {
+
+        static Entry parse(String text) {
+            String[] words = text.split(END_OF_WORD, 5);
+            if (words.length < 3 || words.length > 4) {
+                throw new InvalidArgumentException(FIELD, null,
+                        "entries of the form dataId%02group%02md5[%02tenant]%01");
+            }
+            return new Entry(new NacosName(words[1], words[0]), words[2], words.length == 4 ? words[3] : "");
+        }
+    }
+
+    LongPolls(Configs configs, ItemSignals signals, Executor readers) {
+        this.configs = configs;
+        this.signals = signals;
+        this.readers = readers;
+    }
+
+    Call<Reply> call() {
+        return Call.http("POST", "/v1/cs/configs/listener", Operation.read("config.poll").lasting(), this::poll)
+                .withTenant(fields -> Entry.parse(fields.required(FIELD).split(END_OF_ENTRY, 2)[0]).tenant);
+    }
+
+    private CompletableFuture<Reply> poll(Caller caller, Request request) {
+        Map<NacosName, String> known = known(request);
+        long waitMillis = waitMillis(request);
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        var _ = configs.read(caller, request, Configs.client(request, Map.of()), reading -> reading)
+                .thenAcceptAsync(reading -> {
+                    if (waitMillis > 0) {
+                        follow(caller, request, reading, known, answer);
+                    } else {
+                        answer.complete(reply(request.tenant(), configs.changed(reading, known)));
+                    }
+                }, readers)
+                .whenComplete((_, failure) -> Optional.ofNullable(failure).ifPresent(answer::completeExceptionally));
+        if (waitMillis > 0) {
+            keep(request.peer(), known.size() * Configs.LISTENER_BYTES + request.peer().requestBytes(), waitMillis,
+                    answer);
+        }
+        return answer;
+    }
+
+    private void follow(Caller caller, Request request, Reading first, Map<NacosName, String> known,
+            CompletableFuture<Reply> answer) {
+        Recheck recheck = new Recheck(readers, () -> {
+            List<NacosName> changed = configs.changed(first.again(), known);
+            if (!changed.isEmpty()) {
+                answer.complete(reply(request.tenant(), changed));
+            }
+        }, answer::completeExceptionally);
+        if (!answer.isDone()) {
+            Subscription subscription = signals.follow(Configs.readable(caller, request.namespace(), known.keySet()),
+                    recheck);
+            var _ = answer.whenComplete((_, _) -> subscription.cancel());
+            recheck.run();
+        }
+    }
+
+    /** Counts the memory of a poll, and ends it in time. */
+    private static void keep(Peer peer, long bytes, long waitMillis, CompletableFuture<Reply> answer) {
+        peer.hold(bytes);
+        Future<?> timeout = peer.executor().schedule(() -> answer.complete(Reply.text("")), waitMillis,
+                TimeUnit.MILLISECONDS);
+        var _ = answer.whenComplete((_, _) -> {
+            timeout.cancel(false);
+            peer.release(bytes);
+        });
+    }
+
+    private static Map<NacosName, String> known(Request request) {
+        String text = request.fields().required(FIELD);
+        Configs.requireRoom((int) text.chars().filter(c -> c == END_OF_ENTRY.charAt(0)).count());
+        Map<NacosName, String> known = new LinkedHashMap<>();
+        Stream.of(text.split(END_OF_ENTRY, -1)).filter(line -> !line.isBlank()).map(Entry::parse).forEach(entry -> {
+            Configs.requireTenant(request, entry.tenant);
+            known.put(entry.name, entry.md5);
+        });
+        return known;
+    }
+
+    private static long waitMillis(Request request) {
+        int timeout = new Fields(Json.object().put(TIMEOUT, request.header(TIMEOUT))).number(TIMEOUT, 0,
+                Integer.MAX_VALUE, 0);
+        return Boolean.parseBoolean(request.header(TIMEOUT + "-No-Hangup"))
+                ? 0
+                : Math.min(timeout - MARGIN_MILLIS, MAX_WAIT_MILLIS);
+    }
+
+    private static Reply reply(String tenant, List<NacosName> changed) {
+        String end = (tenant.isEmpty() ? "" : END_OF_WORD + tenant) + END_OF_ENTRY;
+        String text = changed.stream().map(name -> name.dataId() + END_OF_WORD + name.group() + end)
+                .collect(Collectors.joining());
+        return Reply.text(text.isEmpty() ? "" : URLEncoder.encode(text, StandardCharsets.UTF_8) + '\n');
+    }
+}

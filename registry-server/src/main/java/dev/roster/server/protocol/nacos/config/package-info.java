@@ -1,0 +1,8 @@
+/**
+ * Configuration for Nacos' clients and scripts, by gRPC and HTTP. What a name means and who may do what is decided in
+ * {@code config.nacos}.
+ */
+@NullMarked
+package dev.roster.server.protocol.nacos.config;
+
+import org.jspecify.annotations.NullMarked;

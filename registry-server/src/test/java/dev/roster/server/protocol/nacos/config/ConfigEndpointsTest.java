@@ -1,0 +1,188 @@
+package dev.roster.server.protocol.nacos.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.server.ServerTest;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.protocol.Protocol;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** Configuration by HTTP. The real clients, and so gRPC, are in the system tests. */
+class ConfigEndpointsTest extends ServerTest {
+
+    private static final String V1 = "/v1/cs/configs";
+    private static final AtomicInteger TENANTS = new AtomicInteger();
+
+    private final String tenant = "nacos-config-" + TENANTS.incrementAndGet();
+    private final String item = "/api/v1/namespaces/" + tenant + "/configs/G.app";
+    private String token = "";
+
+    @BeforeEach
+    void signIn() {
+        token = adminToken();
+    }
+
+    @Test
+    void allVersionsOfTheApiShowTheSame() {
+        assertThat(publish("a: ö", "&desc=Shop").body()).isEqualTo("true");
+
+        HttpResponse<String> raw = call("GET", V1, "");
+        assertThat(raw.body()).isEqualTo("a: ö");
+        assertThat(raw.headers().firstValue("Content-MD5")).contains("002a0c7a0d750b5aa3a05b0418888879");
+        assertThat(raw.headers().firstValue("Config-Type")).contains("yaml");
+        assertThat(at(call("GET", V1, "&show=all"), "/desc")).isEqualTo("Shop");
+        assertThat(at(call("GET", "/v2/cs/config", ""), "/data")).isEqualTo("a: ö");
+        assertThat(at(call("POST", "/v3/admin/cs/config", "&content=a:+2"), "/data")).isEqualTo("true");
+        assertThat(at(call("GET", "/v3/client/cs/config", ""), "/data/content")).isEqualTo("a: 2");
+        assertThat(at(send(withToken(get(item), token)), "/content")).isEqualTo("a: 2");
+
+        assertThat(at(call("DELETE", "/v2/cs/config", ""), "/data")).isEqualTo("true");
+        assertThat(call("DELETE", V1, "").body()).isEqualTo("true");
+        assertThat(call("GET", V1, "").statusCode()).isEqualTo(404);
+        assertThat(at(call("GET", "/v2/cs/config", ""), "/code")).isEqualTo("20004");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"betaIps=127.0.0.1,400,gray release", "tag=a,400,gray release", "encryptedDataKey=k,400,plugin",
+            "casMd5=0,409,md5"})
+    void aRefusalChangesNothing(String more, int status, String word) {
+        publish("a: 1", "");
+
+        HttpResponse<String> refusal = publish("a: 2", "&" + more);
+
+        assertThat(refusal.statusCode()).isEqualTo(status);
+        assertThat(refusal.body()).contains(word);
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 1");
+    }
+
+    @Test
+    void searchesByPatternAndPage() {
+        List.of("aba", "abba", "abcba", "b").forEach(id -> send(request("POST", V1, "content=x&dataId=" + id)));
+
+        HttpResponse<String> page = send(
+                request("GET", V1, "search=blur&dataId=ab*ba&group=*FAULT*&pageNo=2&pageSize=1"));
+
+        assertThat(at(page, "/totalCount")).isEqualTo("2");
+        assertThat(at(page, "/pageItems/0/dataId")).isEqualTo("abcba");
+    }
+
+    @Test
+    void aLongPollEndsWithAChangeOrItsTime() {
+        CompletableFuture<String> waiting = pollAside("");
+        assertThat(poll("", 550)).isEmpty();
+
+        publish("a: 1", "");
+
+        assertThat(waiting.join()).isEqualTo("app.yaml%02G%02" + tenant + "%01\n");
+        assertThat(poll(NacosItems.md5("a: 1"), 0)).isEmpty();
+        assertThat(send(request("POST", V1 + "/listener", "Listening-Configs=a%01")).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void aGrayReleaseReachesThoseItNames() {
+        publish("a: 1", "");
+        CompletableFuture<String> waiting = pollAside(NacosItems.md5("a: 1"));
+
+        HttpResponse<String> begun = send(
+                json(withToken(get(item + "/gray-releases"), token).header("If-Match", "\"1\""), "POST",
+                        """
+                {"format": "yaml", "content": "a: 2", "steps": [{"labels": {"AppName": "canary"}, "addresses": ["127.0.0.0/8"]}]}"""));
+
+        assertThat(begun.statusCode()).as(begun.body()).isEqualTo(201);
+        assertThat(waiting.join()).startsWith("app.yaml");
+        assertThat(send(request("GET", V1, "group=G&dataId=app.yaml").header("Client-AppName", "canary")).body())
+                .isEqualTo("a: 2");
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 1");
+        assertThat(publish("a: 3", "").statusCode()).isEqualTo(409);
+    }
+
+    @Test
+    void secretsNeedTheirRightAndNeverComeBackInTheClear() {
+        publish("a: \"{secret}hidden\"", "");
+        useToken("\"role\": \"editor\", \"secrets\": true");
+        String plain = call("GET", V1, "").body();
+        assertThat(plain).isEqualTo("a: \"hidden\"");
+        assertThat(poll(NacosItems.md5(plain), 0)).isEmpty();
+        assertThat(publish(plain + "\nb: 1", "").body()).contains("{secret}").doesNotContain("hidden");
+
+        useToken("\"role\": \"editor\"");
+        assertThat(call("GET", V1, "").statusCode()).isEqualTo(403);
+        assertThat(call("GET", V1, "&search=accurate").body()).contains("app.yaml").doesNotContain("hidden", "md5");
+        assertThat(poll("guess", 0)).isEmpty();
+        assertThat(publish("a: 1", "&casMd5=guess").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void grantsOnNamesHold() {
+        publish("a: 1", "");
+        useToken("""
+                "grants": [{"namespace": "%s", "grants": [{"role": "editor", "kind": "items", "name": "own"}]}]"""
+                .formatted(tenant));
+
+        assertThat(List.of(call("GET", V1, ""), publish("a: 2", ""), call("DELETE", V1, "")))
+                .map(HttpResponse::statusCode).containsOnly(403);
+        assertThat(at(call("GET", V1, "&search=blur"), "/totalCount")).isEqualTo("0");
+        assertThat(poll("", 0)).isEmpty();
+        assertThat(send(request("POST", V1, "dataId=own.txt&content=x")).body()).isEqualTo("true");
+    }
+
+    @Test
+    void aPublicationIsInTheAuditLog() {
+        publish("a: 1", "");
+
+        await().atMost(PATIENCE).untilAsserted(
+                () -> assertThat(send(withToken(get("/api/v1/audit?action=config.publish"), token)).body())
+                        .contains("item " + tenant + "/G.app"));
+    }
+
+    private void useToken(String rights) {
+        HttpResponse<String> issued = send(
+                json(asAdmin("/api/v1/tokens"), "POST", "{\"description\": \"nacos\", " + rights + "}"));
+        assertThat(issued.statusCode()).as(issued.body()).isEqualTo(201);
+        token = at(issued, "/secret");
+    }
+
+    private CompletableFuture<String> pollAside(String md5) {
+        return CompletableFuture.supplyAsync(() -> poll(md5, 30_000), Thread::startVirtualThread);
+    }
+
+    private String poll(String md5, int millis) {
+        return send(
+                request("POST", V1 + "/listener", "Listening-Configs=app.yaml%02G%02" + md5 + "%02" + tenant + "%01")
+                        .header("Long-Pulling-Timeout", Integer.toString(millis)).header("Client-AppName", "canary"))
+                .body();
+    }
+
+    private HttpResponse<String> publish(String content, String more) {
+        return call("POST", V1, "&content=" + URLEncoder.encode(content, StandardCharsets.UTF_8) + more);
+    }
+
+    private HttpResponse<String> call(String method, String path, String more) {
+        return send(request(method, path, "group=G&dataId=app.yaml" + more));
+    }
+
+    private HttpRequest.Builder request(String method, String path, String query) {
+        return HttpRequest
+                .newBuilder(URI.create("http://127.0.0.1:" + port(Protocol.NACOS) + "/nacos" + path + "?tenant="
+                        + tenant + "&" + query))
+                .timeout(PATIENCE).header("accessToken", token).method(method, BodyPublishers.noBody());
+    }
+
+    private String at(HttpResponse<String> response, String pointer) {
+        return read(response, JsonNode.class).requiredAt(pointer).asString();
+    }
+}
