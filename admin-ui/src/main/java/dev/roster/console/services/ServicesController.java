@@ -64,6 +64,7 @@ class ServicesController {
         ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
         model.addAttribute("found", found);
+        nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));
         model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
         model.addAttribute("traffic", Traffic.of(found.instances(), protection.threshold()));
         model.addAttribute("needed", (int) Math.ceil(protection.threshold() * protection.serving()));
@@ -113,6 +114,12 @@ class ServicesController {
                         .toLowerCase(Locale.ROOT).contains(needle))
                 .limit(PAGE_SIZE).toList());
         return "console/services/subscribers";
+    }
+
+    /** Returns group and name of a service as clients of Nacos have registered it. */
+    private static Optional<String> nacosName(ServiceInstances service) {
+        return service.instances().stream().map(Instance::origin).filter(Objects::nonNull)
+                .map(origin -> origin.details().get("nacos.service")).filter(Objects::nonNull).findFirst();
     }
 
     private static ServiceHistory history(String ns, String service, Api api) {

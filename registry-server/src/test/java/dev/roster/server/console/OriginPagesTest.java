@@ -7,6 +7,7 @@ import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.Origins;
+import dev.roster.server.protocol.Protocol;
 import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
@@ -17,6 +18,8 @@ import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +68,18 @@ class OriginPagesTest extends ConsoleTest {
 
         assertThat(browser.page().select("#origin").text()).contains("Consul", "z", "<b>", "node n1", "routes");
         assertThat(browser.page().select("#registration-title a")).isEmpty();
+    }
+
+    @Test
+    void thePageOfAServiceShowsItsNameInNacos() {
+        URI register = URI.create("http://127.0.0.1:" + port(Protocol.NACOS)
+                + "/nacos/v1/ns/instance?groupName=pay&serviceName=bills&ip=127.0.0.1&port=1&namespaceId=" + namespace);
+        send(withToken(HttpRequest.newBuilder(register), adminToken()).POST(HttpRequest.BodyPublishers.noBody()));
+        signInAsAdmin();
+
+        open("/services/pay--bills");
+
+        assertThat(browser.page().select("#nacos-name").text()).isEqualTo("Nacos: pay@@bills");
     }
 
     @Test
