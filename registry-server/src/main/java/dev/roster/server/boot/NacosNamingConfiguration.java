@@ -6,6 +6,7 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.NamespaceEndpoints;
 import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.protocol.nacos.naming.CatalogWatches;
 import dev.roster.server.protocol.nacos.naming.InstanceEndpoints;
 import dev.roster.server.protocol.nacos.naming.Lookups;
 import dev.roster.server.protocol.nacos.naming.NamingRpcs;
@@ -73,6 +74,11 @@ class NacosNamingConfiguration {
     }
 
     @Bean
+    Calls nacosCatalogWatches(Lookups lookups) {
+        return new CatalogWatches(lookups, lane("nacos-catalog"));
+    }
+
+    @Bean
     Calls nacosInstanceEndpoints(ServiceCatalog catalog, InstanceHealth health, Lookups lookups,
             UdpSubscribers subscribers) {
         return new InstanceEndpoints(catalog, health, lookups, subscribers);
@@ -88,7 +94,7 @@ class NacosNamingConfiguration {
         return new NamespaceEndpoints(namespaces, tenants);
     }
 
-    /** Its thread ends when it is idle. Each subscription has one task in its queue at most, and subscriptions are bounded. */
+    /** Its thread ends when it is idle. Each subscription or call has one task in its queue at most, and both are bounded. */
     private static Executor lane(String name) {
         return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name(name).factory());

@@ -9,18 +9,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a service until it is ended. Changes that come while one is told are told together afterwards. Thread-safe. */
+/** Follows a service, or which services there are, until it is ended. Changes that come while one is told are told together afterwards. Thread-safe. */
 final class Subscription {
     private final RegistryIndex index;
     private final Caller caller;
-    private final ServiceKey service;
+    private final @Nullable ServiceKey service;
     private final Executor executor;
     private final Consumer<RegistrySnapshot> listener;
     private @Nullable CompletableFuture<Void> waiting;
     private boolean ended;
 
     /** Makes it, for a listener that is called on an executor with one thread. */
-    Subscription(RegistryIndex index, Caller caller, ServiceKey service, Executor executor,
+    Subscription(RegistryIndex index, Caller caller, @Nullable ServiceKey service, Executor executor,
             Consumer<RegistrySnapshot> listener) {
         this.index = index;
         this.caller = caller;
@@ -31,7 +31,7 @@ final class Subscription {
 
     synchronized void followFrom(RegistrySnapshot seen) {
         if (!ended) {
-            waiting = index.changeOf(service.name().value(), seen);
+            waiting = service == null ? index.catalogChange(seen) : index.changeOf(service.name().value(), seen);
             var _ = waiting.thenRunAsync(this::changed, executor);
         }
     }

@@ -47,6 +47,23 @@ class NamingServerTest extends ServerTest {
     }
 
     @Test
+    void aFuzzyWatchTellsOfServicesThatFit() throws InterruptedException {
+        try (WireClient provider = connect(adminToken()); WireClient watcher = connect(adminToken())) {
+            register(provider, "fuzzy@@order", 1);
+            register(provider, "fuzzy@@billing", 1);
+
+            watcher.call("NamingFuzzyWatchRequest",
+                    "{'groupKeyPattern': 'nacos-naming>>fuzzy>>or*', 'initializing': true}");
+            assertThat(watcher.awaitPush(_ -> true).findValuesAsString("serviceKey"))
+                    .containsExactly("nacos-naming@@fuzzy@@order");
+            assertThat(watcher.awaitPush(_ -> true).path("syncType").asString()).startsWith("FINISH");
+
+            provider.vanish();
+            assertThat(watcher.awaitPush(_ -> true).toString()).contains("DELETE_SERVICE", "@@order");
+        }
+    }
+
+    @Test
     void aConnectionRemovesOnlyItsOwnRecordAndRestoresOneThatIsGone() throws InterruptedException {
         try (WireClient old = connect(adminToken()); WireClient young = connect(adminToken())) {
             register(old, "owned", 1);
