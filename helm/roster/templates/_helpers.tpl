@@ -92,10 +92,19 @@ already, as that with the certificates, is not found.
 {{- join "," $members -}}
 {{- end -}}
 
+{{/* The TCP ports of the protocols by name, as JSON. Clients of Nacos look for gRPC 1000 above the port that they are given. */}}
+{{- define "roster.protocolPorts" -}}
+{{- $ports := deepCopy (.Values.protocols | default dict) -}}
+{{- with $ports.nacos -}}
+{{- $_ := set $ports "nacos-grpc" (add (int .) 1000) -}}
+{{- end -}}
+{{- toJson $ports -}}
+{{- end }}
+
 {{/* Refuses what a schema cannot express. */}}
 {{- define "roster.check" -}}
 {{- $taken := dict (toString (int .Values.service.port)) "service.port" -}}
-{{- range $name, $port := .Values.protocols -}}
+{{- range $name, $port := include "roster.protocolPorts" . | fromJson -}}
 {{- with get $taken (toString (int $port)) -}}
 {{- fail (printf "protocols.%s is %d, and so is %s: give each a port of its own" $name (int $port) .) -}}
 {{- end -}}

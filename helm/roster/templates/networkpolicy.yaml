@@ -16,7 +16,7 @@ spec:
     - ports:
         - port: http
           protocol: TCP
-        {{- range $name, $port := .Values.protocols }}
+        {{- range $name, $port := include "roster.protocolPorts" . | fromJson }}
         - port: {{ $name }}
           protocol: TCP
         {{- end }}

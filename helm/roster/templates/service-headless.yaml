@@ -16,7 +16,7 @@ spec:
     - name: http
       port: 7400
       targetPort: http
-    {{- range $name, $port := .Values.protocols }}
+    {{- range $name, $port := include "roster.protocolPorts" . | fromJson }}
     - name: {{ $name }}
       port: {{ int $port }}
       targetPort: {{ $name }}

@@ -20,7 +20,7 @@ spec:
     - name: http
       port: {{ .Values.service.port }}
       targetPort: http
-    {{- range $name, $port := .Values.protocols }}
+    {{- range $name, $port := include "roster.protocolPorts" . | fromJson }}
     - name: {{ $name }}
       port: {{ int $port }}
       targetPort: {{ $name }}

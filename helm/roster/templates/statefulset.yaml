@@ -126,7 +126,7 @@ spec:
           ports:
             - name: http
               containerPort: 7400
-            {{- range $name, $port := .Values.protocols }}
+            {{- range $name, $port := include "roster.protocolPorts" . | fromJson }}
             - name: {{ $name }}
               containerPort: {{ int $port }}
             {{- end }}

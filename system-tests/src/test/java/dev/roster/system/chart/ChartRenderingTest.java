@@ -103,6 +103,20 @@ class ChartRenderingTest {
     }
 
     @Test
+    void opensBothPortsOfNacos() {
+        var chart = Chart.render("{protocols: {nacos: 8848}}");
+
+        assertThat(chart.environment()).containsEntry("ROSTER_PROTOCOL_ENABLED", "nacos");
+        assertThat(chart.container().items("ports"))
+                .extracting(port -> port.text("name") + " " + port.get("containerPort"))
+                .contains("nacos 8848", "nacos-grpc 9848");
+        assertThat(chart.matching("Service")).hasSize(2).allSatisfy(service -> assertThat(service.items("spec.ports"))
+                .extracting(port -> port.text("targetPort") + " " + port.get("port")).contains("nacos-grpc 9848"));
+        assertThat(chart.only("NetworkPolicy", "demo-roster").items("spec.ingress").getFirst().items("ports"))
+                .extracting(port -> port.text("port")).contains("nacos", "nacos-grpc");
+    }
+
+    @Test
     void membersHaveNamesBeforeTheyAreReady() {
         var chart = Chart.render();
         var headless = chart.only("Service", chart.statefulSet().text("spec.serviceName"));
