@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.federation.TestAuthority;
 import dev.roster.server.federation.TestAuthority.Identity;
+import dev.roster.server.protocol.Protocol;
 import dev.roster.server.trust.ServerCertificate;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -89,6 +94,26 @@ class SecurePortTest {
             }
             before.getOutputStream().write("GET /held HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(port.held().certificate()).contains(client.certificate());
+        }
+    }
+
+    @Test
+    void carriesFramesAndKnowsTheCertificateOfTheirClient() throws Exception {
+        Frames frames = new Frames(4, 10, PortFixture.PATIENCE, connection -> message -> {
+            assertThat(connection.peer().certificate()).contains(client.certificate());
+            connection.send(message);
+            return CompletableFuture.completedFuture(message);
+        }, null, 1, true);
+        port.ports.open(Protocol.ZOOKEEPER,
+                new Ports.Address(new InetSocketAddress("127.0.0.1", 0), URI.create("zookeeper://127.0.0.1:0")),
+                List.of(new Routes(Protocol.ZOOKEEPER, frames)));
+        byte[] framed = {0, 0, 0, 1, 42};
+
+        try (Socket socket = authority.context(client).getSocketFactory().createSocket("127.0.0.1",
+                port.ports.url(Protocol.ZOOKEEPER).orElseThrow().getPort())) {
+            socket.getOutputStream().write(framed);
+
+            assertThat(socket.getInputStream().readNBytes(framed.length)).isEqualTo(framed);
         }
     }
 
