@@ -25,6 +25,7 @@ public final class ZnodeView {
     private final ReadView view;
     private final Access access;
     private final Scans scans;
+    private final ChildLists lists;
 
     /** A znode with its data. */
     public record Data(Znode node, @Nullable ByteBuffer bytes) {}
@@ -32,11 +33,12 @@ public final class ZnodeView {
     /** A znode with the names of its children. */
     public record Listing(Znode node, List<String> names) {}
 
-    ZnodeView(Layout layout, ReadView view, Access access, Scans scans) {
+    ZnodeView(Layout layout, ReadView view, Access access, Scans scans, ChildLists lists) {
         this.layout = layout;
         this.view = view;
         this.access = access;
         this.scans = scans;
+        this.lists = lists;
     }
 
     /** Returns a zxid up to which it shows all changes, and no later one. */
@@ -67,18 +69,25 @@ public final class ZnodeView {
     /** Lists the children of a znode on which the caller has a grant. */
     public CompletableFuture<Listing> children(String path) {
         Znode node = readable(path);
-        KeyRange range = layout.children(path);
         String below = Paths.below(path);
         boolean seesAll = layout.tree.allows(access.caller(), Tree.READ, KeyRange.prefix(below));
-        List<String> names = new ArrayList<>(reservedBelow(path).filter(one -> Paths.parent(one).equals(path))
-                .map(one -> one.substring(below.length())).toList());
-        if (node.children().count() == names.size()) {
-            return CompletableFuture.completedFuture(new Listing(node, names));
-        }
-        return scans.run(view, List.of(range), () -> {
-            names.addAll(list(range, name -> seesAll || isGranted(below + name)));
-            return new Listing(node, names);
-        });
+        Stream<String> reserved = reservedBelow(path).filter(one -> Paths.parent(one).equals(path))
+                .map(one -> one.substring(below.length()));
+        return storedChildren(path, node).thenApply(
+                names -> new Listing(node, Stream
+                        .concat(reserved, names.stream().filter(name -> seesAll || isGranted(below + name))).toList()));
+    }
+
+    private CompletableFuture<List<String>> storedChildren(String path, Znode node) {
+        Optional<List<String>> known = node.children().count() == 0
+                ? Optional.of(List.of())
+                : lists.find(view, path, node);
+        KeyRange range = layout.children(path);
+        return known.map(CompletableFuture::completedFuture).orElseGet(() -> scans.run(view, List.of(range), () -> {
+            List<String> names = list(range, _ -> true);
+            lists.remember(view, path, node, names);
+            return names;
+        }));
     }
 
     /** Counts the descendants of a znode on which the caller has a grant. */

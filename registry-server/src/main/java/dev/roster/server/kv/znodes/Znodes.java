@@ -24,6 +24,7 @@ public final class Znodes {
     private final Vouching vouching;
     private final ZnodeWriter writer;
     private final Watches watches;
+    private final ChildLists lists;
     private final Reaper reaper;
     private final Sessions sessions;
 
@@ -55,6 +56,7 @@ public final class Znodes {
         this.vouching = vouching;
         this.writer = new ZnodeWriter(layout, parts);
         this.watches = new Watches(parts.store, layout, watchBytes, parts.meters);
+        this.lists = new ChildLists(parts.store, layout);
         this.reaper = new Reaper(parts.store, layout, writer, parts.clock);
         this.sessions = new Sessions(layout, parts, reaper);
     }
@@ -74,7 +76,7 @@ public final class Znodes {
 
     /** Returns the tree as this member has it. All watches have fired for what it shows. */
     public ZnodeView view(Access access) {
-        return new ZnodeView(layout, watches.advance(), access, parts.scans);
+        return new ZnodeView(layout, watches.advance(), access, parts.scans, lists);
     }
 
     /** Fires the watches for all that this member has, and returns the zxid of that. Has to be called before the history is cut. */

@@ -192,6 +192,22 @@ class ZnodesTest {
     }
 
     @Test
+    void listsTheChildrenOfABusyQueueAsEachViewShowsThem() {
+        write(create("/q", Kind.PERSISTENT), create("/q/0", Kind.PERSISTENT), create("/q/stays", Kind.PERSISTENT));
+
+        for (int i = 1; i < ChildLists.MIN_DELETED + 20; i++) {
+            ZnodeView before = here.view(ADMIN);
+            writeThere(create("/q/" + i, Kind.PERSISTENT), new Change.Delete("/q/" + (i - 1), 0));
+
+            assertThat(children("/q")).containsExactly(Integer.toString(i), "stays");
+            assertThat(await(before.children("/q")).names()).containsExactly(Integer.toString(i - 1), "stays");
+            if (i % 10 == 0) {
+                await(store.compact(new Compact(store.view().revision())));
+            }
+        }
+    }
+
+    @Test
     void boundsTheWatchesOfAConnection() {
         Watcher watcher = watcher();
 

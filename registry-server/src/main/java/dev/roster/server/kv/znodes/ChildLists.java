@@ -1,0 +1,99 @@
+package dev.roster.server.kv.znodes;
+
+import dev.roster.server.store.KeyEvent;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Remembers the children of znodes that lose many, as those of locks and queues do. A range passes all deleted keys that are still in the
+ * history, so each turn at a busy lock would be slower than the one before. Thread-safe.
+ */
+final class ChildLists {
+
+    /** Deleted children from which on a list is worth keeping. */
+    static final int MIN_DELETED = 100;
+
+    /** Most lists, and most memory of each: 16 MiB together. */
+    private static final int MAX_LISTS = 128;
+    private static final int MAX_LIST_BYTES = 128 * 1024;
+
+    /** Most revisions that are looked at to bring a list up to date, on the thread that asks. */
+    private static final int MAX_REVISIONS = 500;
+
+    private final Store store;
+    private final Layout layout;
+
+    /** Guarded by this. The one that was used last is last. */
+    private final SequencedMap<String, Known> known = new LinkedHashMap<>();
+
+    private record Known(Revision revision, Znode parent, List<String> names) {}
+
+    ChildLists(Store store, Layout layout) {
+        this.store = store;
+        this.layout = layout;
+    }
+
+    /** Returns the stored children that a view shows, if that needs no range. */
+    Optional<List<String>> find(ReadView view, String path, Znode parent) {
+        if (!losesMany(parent)) {
+            return Optional.empty();
+        }
+        Optional<List<String>> names = get(path)
+                .flatMap(list -> list.parent.equals(parent) ? Optional.of(list.names) : moved(list, view, path));
+        names.ifPresent(found -> remember(view, path, parent, found));
+        return names;
+    }
+
+    void remember(ReadView view, String path, Znode parent, List<String> names) {
+        if (losesMany(parent) && names.stream().mapToLong(name -> 48 + 2L * name.length()).sum() <= MAX_LIST_BYTES) {
+            put(path, new Known(view.revision(), parent, names));
+        }
+    }
+
+    private static boolean losesMany(Znode parent) {
+        return parent.children().created() - parent.children().count() >= MIN_DELETED;
+    }
+
+    /** The view may be older than the list, since many threads read. */
+    private Optional<List<String>> moved(Known list, ReadView view, String path) {
+        long from = Math.min(list.revision.value(), view.revision().value());
+        long to = Math.max(list.revision.value(), view.revision().value());
+        if (to - from > MAX_REVISIONS) {
+            return Optional.empty();
+        }
+        KeyRange range = layout.children(path);
+        Set<String> names = new TreeSet<>(list.names);
+        try {
+            store.viewAt(new Revision(to)).changes(range, new Revision(from), (_, events) -> {
+                for (KeyEvent event : events) {
+                    String name = Layout.rest(range, event.key());
+                    view.find(event.key()).ifPresentOrElse(_ -> names.add(name), () -> names.remove(name));
+                }
+                return true;
+            });
+            return Optional.of(List.copyOf(names));
+        } catch (RevisionCompactedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private synchronized Optional<Known> get(String path) {
+        return Optional.ofNullable(known.get(path));
+    }
+
+    private synchronized void put(String path, Known list) {
+        known.putLast(path, list);
+        if (known.size() > MAX_LISTS) {
+            known.pollFirstEntry();
+        }
+    }
+}
