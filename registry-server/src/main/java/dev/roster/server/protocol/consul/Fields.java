@@ -55,7 +55,10 @@ public final class Fields {
         try {
             return MAPPER.readTree(json);
         } catch (JacksonException e) {
-            throw new ConsulError(400, "Request decode failed: " + e.getOriginalMessage());
+            // The parser's message repeats a piece of the body, which may be a secret.
+            String place = e.getLocation() == null ? "" : "; see " + e.getLocation().offsetDescription();
+            throw new ConsulError(400,
+                    "Request decode failed: expected JSON of at most " + MAX_TOKENS + " tokens" + place);
         }
     }
 
@@ -152,7 +155,12 @@ public final class Fields {
 
     private static JsonNode checked(String name, JsonNode node, Predicate<JsonNode> fits, String expected) {
         if (!node.isMissingNode() && !node.isNull() && !fits.test(node)) {
-            throw ConsulError.invalid(name, node.toString(), expected);
+            String shown = switch (node.getNodeType()) {
+                case OBJECT -> "{…}";
+                case ARRAY -> "[…]";
+                default -> node.toString();
+            };
+            throw ConsulError.invalid(name, shown, expected);
         }
         return node;
     }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -151,7 +152,16 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         String path = Objects.requireNonNullElse(url.group("path"), "");
         return new CheckMethod.Http(path.startsWith("/") ? path : "/" + path, port, secure ? tls(fields) : null,
                 schedule(fields),
-                new CheckRequest(ServiceReader.textOr(fields, "Method", "GET"), fields.textsMap("Header")));
+                new CheckRequest(ServiceReader.textOr(fields, "Method", "GET"), headers(fields)));
+    }
+
+    /** The usual refusal repeats the value, and is logged. A header may be a secret. */
+    private static Map<String, List<String>> headers(Fields fields) {
+        try {
+            return fields.textsMap("Header");
+        } catch (ConsulError _) {
+            throw new ConsulError(400, "Invalid Header, expected an object with a list of strings for each name");
+        }
     }
 
     private static CheckMethod tcp(Fields fields, Matcher target) {

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.consul.Fields;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Definitions are only read here: nothing is called. */
 class ServiceReaderTest {
@@ -75,6 +77,14 @@ class ServiceReaderTest {
         assertThat(registration.status()).isEqualTo(InstanceStatus.DOWN);
         assertThat(registration.checks()).isEmpty();
         assertThat(String.valueOf(registration.origin())).contains(reason).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'Header':{'Authorization':'secret'}", "'Header':{'Authorization':[secret]}",
+            "'Body':{'password':'secret'}"})
+    void aRefusalRepeatsNoSecret(String field) {
+        assertThatThrownBy(() -> withCheck("'HTTP':'http://web_1','Interval':'5s'," + field))
+                .hasMessageContaining("expected").hasMessageNotContaining("secret");
     }
 
     @Test
