@@ -108,7 +108,8 @@ record Match(List<String> selector, Operator operator, boolean negated, String o
             case EQUALS -> (value, _) -> operand.equals(value);
             case IS_EMPTY -> (value, _) -> ((String) value).isEmpty();
             case CONTAINS -> (value, budget) -> {
-                budget.spend(((String) value).length());
+                // At worst the whole operand is compared at each place.
+                budget.spend(Math.max(0, ((String) value).length() - operand.length() + 1L) * operand.length());
                 return ((String) value).contains(operand);
             };
             case MATCHES -> {

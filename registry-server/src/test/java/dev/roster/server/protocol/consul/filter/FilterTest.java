@@ -87,6 +87,14 @@ class FilterTest {
         assertThatThrownBy(() -> matcher.test(large)).hasMessageContaining("too much work");
     }
 
+    @Test
+    void boundsTheSearchForALongText() {
+        Predicate<Check> matcher = Filter.parse("Status contains " + "a".repeat(4000) + "b", Check.class).matcher();
+
+        assertThatThrownBy(() -> matcher.test(new Check("a".repeat(60_000), List.of())))
+                .hasMessageContaining("too much work");
+    }
+
     private static void assertRefused(String expression, String expected) {
         assertThatThrownBy(() -> Filter.parse(expression, Entry.class)).isInstanceOf(InvalidArgumentException.class)
                 .hasMessageContaining(expected);
