@@ -27,6 +27,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EntriesTest extends EntriesFixture {
 
     @Test
+    void getOrEmptyTellsOfAnAbsentKeyWithoutFailingOrCreatingIt() {
+        Verdict verdict = commit(set("a", "1"), step(Verb.GET_OR_EMPTY, "a"), step(Verb.GET_OR_EMPTY, "b"));
+
+        assertThat(verdict.results()).endsWith(entries.find(ADMIN, "a").found().getFirst(),
+                new Entry("b", Value.EMPTY, Entry.Attributes.NONE, 0, 0));
+        assertThat(all()).containsExactly("a=1");
+        assertThatThrownBy(() -> commit(granted("orders", "reader kv/a"), step(Verb.GET_OR_EMPTY, "b")))
+                .isInstanceOf(ForbiddenException.class);
+    }
+
+    @Test
     void everyWayOfDeletingRaisesTheIndexOfItsOwnPrefix() {
         commit(set("other/a", "1"));
         long other = index("other/");

@@ -53,6 +53,19 @@ class EntrySessionsTest extends EntriesFixture {
     }
 
     @Test
+    void onlyASessionWithoutATimeoutOutlivesTheLongestOne() {
+        Duration longest = Duration.ofDays(365);
+        lock("timed", sessions.create(ADMIN, terms(Behavior.DELETE, DELAY), longest));
+        lock("lasting", sessions.create(ADMIN, terms(Behavior.DELETE, DELAY), Duration.ZERO));
+        assertThat(all()).hasSize(2);
+
+        pass(longest);
+        reaper.reap(true);
+
+        assertThat(all()).containsExactly("lasting=");
+    }
+
+    @Test
     void thereIsNoDelayAfterAReleaseOrIfNoneWasAskedFor() {
         String first = session();
         String second = sessions.create(ADMIN, terms(Behavior.RELEASE, Duration.ZERO), TIMEOUT);

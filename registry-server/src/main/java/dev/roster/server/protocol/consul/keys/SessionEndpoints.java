@@ -22,9 +22,6 @@ public final class SessionEndpoints {
     private static final String PATH = "/v1/session/";
     private static final String NO_ID = "Missing session";
 
-    /** Consul waits for twice the TTL, and there are clients that renew only once in a TTL. */
-    private static final int TTL_FACTOR = 2;
-
     private final EntrySessions sessions;
     private final Sightings sightings;
     private final NodeChecks checks;
@@ -53,7 +50,7 @@ public final class SessionEndpoints {
     private Reply create(Caller caller, Request request) {
         Fields body = request.json();
         Session.Terms terms = SessionJson.read(body, ConsulTraits.nodeOf(request.address()));
-        Duration ending = SessionJson.ttl(body).map(ttl -> ttl.multipliedBy(TTL_FACTOR)).orElse(timeout);
+        Duration ending = SessionJson.timeout(body, timeout);
         requireHealthy(caller, terms);
         String id = sessions.create(caller, terms, ending);
         return Reply.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject());

@@ -22,6 +22,9 @@ final class SessionJson {
     /** A lock delay of fewer nanoseconds is meant as seconds. */
     private static final long MIN_NANOS = 1000;
 
+    /** Consul waits for twice the TTL, and there are clients that renew only once in a TTL. */
+    private static final int TTL_FACTOR = 2;
+
     private SessionJson() {}
 
     /** @param node of the client, unless it names another */
@@ -50,13 +53,13 @@ final class SessionJson {
         return nanos < MIN_NANOS ? Duration.ofSeconds(nanos) : Duration.ofNanos(nanos);
     }
 
-    /** Reads the time to live, empty if there is none. */
-    static Optional<Duration> ttl(Fields body) {
+    /** Returns how long a session lives without a renewal. */
+    static Duration timeout(Fields body, Duration withoutTtl) {
         Optional<Duration> ttl = body.duration("TTL").filter(given -> !given.isZero());
         if (ttl.filter(given -> given.compareTo(MIN_TTL) < 0 || given.compareTo(MAX_TTL) > 0).isPresent()) {
             throw ConsulError.invalid("Session TTL", body.text("TTL"), "10s to 24h");
         }
-        return ttl;
+        return ttl.map(given -> given.multipliedBy(TTL_FACTOR)).orElse(withoutTtl);
     }
 
     static Reply reply(List<Session> sessions) {
