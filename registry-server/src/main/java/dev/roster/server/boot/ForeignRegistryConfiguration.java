@@ -6,6 +6,7 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.raft.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -22,15 +23,17 @@ class ForeignRegistryConfiguration {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Bean
-    RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed,
+    RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed, AtomixReplicator replicator,
             @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
         BooleanSupplier caughtUp = () -> seed.isSettled() && cluster.state().caughtUp();
         // A virtual thread would keep its carrier from requests during a whole build. These threads end when they are idle.
         Executor following = Executors
                 .newCachedThreadPool(Thread.ofPlatform().daemon().name("registry-index-", 0).factory());
-        return new RegistryIndexes(
+        RegistryIndexes indexes = new RegistryIndexes(
                 namespace -> new RegistryIndex(store, namespace, caughtUp, following, executor, System::nanoTime),
                 meters);
+        replicator.countCopy(indexes::bytes);
+        return indexes;
     }
 
     @Bean

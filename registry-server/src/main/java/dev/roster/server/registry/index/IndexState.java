@@ -22,10 +22,11 @@ import org.pcollections.TreePMap;
  * @param gone services that were removed, by {@link #order}; they keep the revision of that
  * @param aliases what else instances are found by
  * @param window the latest changes
+ * @param bytes the {@link Footprint} of the services and their instances
  */
 record IndexState(long revision, long changedAt, long catalogChangedAt, long forgottenAt,
         TreePMap<String, IndexedService> services, TreePMap<String, IndexedService> gone,
-        TreePMap<Alias, InstanceKey> aliases, ChangeWindow window) {
+        TreePMap<Alias, InstanceKey> aliases, ChangeWindow window, long bytes) {
 
     /** Stands for the protocol of an alias that is the host of an instance; no protocol has an empty label. */
     static final String HOSTS = "";

@@ -43,6 +43,7 @@ final class IndexWriter {
     private long changedAt;
     private long catalogChangedAt;
     private long forgottenAt;
+    private long bytes;
 
     /**
      * Begins with the keys of a revision. Removals before it have left no trace, so everything counts as changed by it.
@@ -67,7 +68,8 @@ final class IndexWriter {
     /** Returns the state, once all changes up to a revision are applied. */
     IndexState state(long revision, long now) {
         window = window.trimmed(now);
-        return new IndexState(revision, changedAt, catalogChangedAt, forgottenAt, services, gone, aliases, window);
+        return new IndexState(revision, changedAt, catalogChangedAt, forgottenAt, services, gone, aliases, window,
+                bytes);
     }
 
     /** Returns the folded names of the services that have changed since the last call. */
@@ -78,6 +80,7 @@ final class IndexWriter {
     }
 
     private Optional<RecentChange> index(long revision, KeyEvent event, @Nullable IndexState earlier) {
+        bytes += Footprint.ofCharacters(event.current()) - Footprint.ofCharacters(event.previous());
         try {
             RegistryChanges.decodeService(event).ifPresent(change -> define(revision, change));
             return RegistryChanges.decodeInstance(event)
@@ -108,6 +111,7 @@ final class IndexWriter {
         RegisteredInstance old = before.findInstance(key.id()).orElse(null);
         IndexedService after = before.with(key.id(), instance, revision);
         put(before, after);
+        bytes += Footprint.of(instance) - Footprint.of(old);
         replaceAliases(key, aliasesOf(old), aliasesOf(instance));
         if (Stream.concat(tagsOf(old), tagsOf(instance)).anyMatch(tag -> before.hasTag(tag) != after.hasTag(tag))) {
             catalogChangedAt = revision;
@@ -125,6 +129,7 @@ final class IndexWriter {
         String order = IndexState.order(after.key());
         services = after.exists() ? services.plus(order, after) : services.minus(order);
         gone = after.exists() ? gone.minus(order) : gone.plus(order, after);
+        bytes += Footprint.of(after) - Footprint.of(before);
         changedNames.add(IndexState.folded(after.key().name().value()));
         changedAt = after.changedAt();
         if (before.exists() != after.exists() || before.hasInstances() != after.hasInstances()) {

@@ -110,7 +110,15 @@ public final class RegistryIndex {
         follower.wake();
     }
 
+    long bytes() {
+        IndexState state = follower.published();
+        return state == null ? 0 : state.bytes();
+    }
+
     void measure(MeterRegistry meters) {
+        Gauge.builder("roster.registry.index.size", this, RegistryIndex::bytes).baseUnit("bytes")
+                .tag("namespace", namespace.value()).description("Estimated heap of the index of the registry")
+                .register(meters);
         Gauge.builder("roster.registry.index.waiters", waiters, Waiters::count).tag("namespace", namespace.value())
                 .description("Calls by foreign protocols that wait for a change of the registry").register(meters);
         FunctionCounter.builder("roster.registry.index.builds", follower, IndexFollower::builds)

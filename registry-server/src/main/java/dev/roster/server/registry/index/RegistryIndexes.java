@@ -27,6 +27,11 @@ public final class RegistryIndexes {
         });
     }
 
+    /** Returns an estimate of the heap that they take together. */
+    public long bytes() {
+        return indexes.values().stream().mapToLong(RegistryIndex::bytes).sum();
+    }
+
     /** Builds the indexes before their first reader comes, and drops old changes. To be called now and then; returns at once. */
     public void refresh() {
         indexes.values().forEach(RegistryIndex::refresh);

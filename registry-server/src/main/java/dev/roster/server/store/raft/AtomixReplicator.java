@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -309,6 +310,16 @@ public final class AtomixReplicator implements Replicator {
     @Override
     public StateMachine stateMachine() {
         return replica;
+    }
+
+    /** Counts a decoded copy of some of the state against the limit. It is asked for each command, so it must be quick. */
+    public void countCopy(LongSupplier bytes) {
+        quota.countCopy(bytes);
+    }
+
+    /** Returns the bytes that count against {@link #stateLimit}. */
+    public long stateSize() {
+        return quota.size();
     }
 
     /** Returns how many bytes keys, values and leases may take. */

@@ -18,6 +18,8 @@ import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -65,6 +67,7 @@ final class StateQuota {
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final LongSupplier stateBytes;
+    private final List<LongSupplier> copies = new CopyOnWriteArrayList<>();
     private final long limit;
     private final long reserve;
     private boolean full;
@@ -82,8 +85,8 @@ final class StateQuota {
         this.stateBytes = stateBytes;
         this.limit = limit;
         this.reserve = limit / RESERVE_PART;
-        Gauge.builder("roster.store.state.size", stateBytes, LongSupplier::getAsLong).baseUnit("bytes")
-                .description("What keys, values and leases take").register(meters);
+        Gauge.builder("roster.store.state.size", this, StateQuota::size).baseUnit("bytes")
+                .description("What keys, values and leases take, with their decoded copies").register(meters);
         Gauge.builder("roster.store.state.limit", () -> limit).baseUnit("bytes")
                 .description("What keys, values and leases may take").register(meters);
     }
@@ -96,13 +99,25 @@ final class StateQuota {
         return Math.clamp((heap - OTHER_BYTES) / 2, LEAST_FITTING_BYTES, MAX_BYTES);
     }
 
+    void countCopy(LongSupplier bytes) {
+        copies.add(bytes);
+    }
+
+    long size() {
+        long size = stateBytes.getAsLong();
+        for (LongSupplier copy : copies) {
+            size += copy.getAsLong();
+        }
+        return size;
+    }
+
     long limit() {
         return limit;
     }
 
     /** Says when the state has become full, and when there is a little more room again than that it comes and goes. */
     void look() {
-        long size = stateBytes.getAsLong();
+        long size = size();
         if (!full && size >= limit) {
             full = true;
             LOG.error(
@@ -116,7 +131,7 @@ final class StateQuota {
 
     /** Tells whether this command would add data that there is no room for. */
     boolean refuses(Command command) {
-        long size = stateBytes.getAsLong();
+        long size = size();
         return size >= limit && switch (command) {
             case GrantLease _,Restore _,CommitParts _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;

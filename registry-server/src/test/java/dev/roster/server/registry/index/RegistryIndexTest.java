@@ -59,6 +59,27 @@ class RegistryIndexTest {
             () -> caughtUp, tasks::add, () -> nanos);
 
     @Test
+    void countsItsHeapThroughChangesAndANewBuild() {
+        register("orders", "a");
+        read();
+        long plain = index.bytes();
+
+        register("orders", "a", IntStream.range(0, 200).mapToObj(Integer::toString).toArray(String[]::new));
+        read();
+        assertThat(index.bytes()).as("a string takes 48 bytes or more").isGreaterThan(plain + 200 * 48);
+
+        InstanceKey key = register("orders", "a");
+        compact();
+        read();
+        assertThat(index.bytes()).isPositive().isEqualTo(plain);
+
+        register("orders", "a", "blue");
+        catalog.deregister(EDITOR, key);
+        read();
+        assertThat(index.bytes()).isZero();
+    }
+
+    @Test
     void answersNothingUntilTheMemberHasCaughtUp() {
         caughtUp = false;
         assertThatThrownBy(this::read).isInstanceOf(StoreUnavailableException.class);

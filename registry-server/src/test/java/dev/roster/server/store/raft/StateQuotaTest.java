@@ -48,6 +48,20 @@ class StateQuotaTest {
     }
 
     @Test
+    void countsDecodedCopiesAgainstTheLimit() {
+        Txn put = Txn.of(new PutKey(Key.of("a"), Value.EMPTY));
+        size = LIMIT / 4;
+        assertThat(quota.refuses(put)).isFalse();
+
+        quota.countCopy(() -> 3 * size);
+
+        assertThat(quota.refuses(put)).isTrue();
+        assertThat(meters.get("roster.store.state.size").gauge().value()).isEqualTo((double) LIMIT);
+        size--;
+        assertThat(quota.refuses(put)).isFalse();
+    }
+
+    @Test
     void takesEverythingBelowTheLimit() {
         size = LIMIT - 1;
 
