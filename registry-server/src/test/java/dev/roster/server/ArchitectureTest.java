@@ -206,6 +206,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void theMirrorJoinsZnodesWithTheRegistry() {
+        check(classes().that().resideInAPackage(in("mirror")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("mirror"), in("store"), in("argument"), in("security"),
+                        in("registry"), in("kv"), in("kv.znodes"), "io.micrometer.core..", "tools.jackson.."))
+                .because("features must not know one another, and edges must not follow the store"));
+    }
+
+    @Test
     void theOverviewJoinsFeaturesAndKnowsNoHttp() {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),

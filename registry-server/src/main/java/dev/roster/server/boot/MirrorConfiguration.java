@@ -1,0 +1,36 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.kv.znodes.Znodes;
+import dev.roster.server.mirror.DiscoveryMirror;
+import dev.roster.server.mirror.DiscoveryRoots;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Copies services from znodes to the registry, also where ZooKeeper's protocol is off: that member may lead. */
+@Configuration(proxyBeanMethods = false)
+class MirrorConfiguration {
+
+    @Bean
+    DiscoveryRoots discoveryRoots(ProtocolProperties protocols) {
+        return new DiscoveryRoots(new NamespaceName(protocols.zookeeper().namespace()),
+                protocols.zookeeper().discoveryRoots());
+    }
+
+    @Bean
+    Ticker discoveryMirrorTicker(Store store, Znodes znodes, DiscoveryRoots roots, ServiceCatalog catalog,
+            ClusterView cluster,
+            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
+        DiscoveryMirror mirror = new DiscoveryMirror(store, znodes, roots, catalog, executor, meters);
+        return new Ticker("discovery-mirror", () -> mirror.reconcile(cluster.state().isLedByMember()),
+                Duration.ofMillis(200));
+    }
+}
