@@ -68,7 +68,9 @@
         <atomix.version>3.1.12</atomix.version>
         <axe.version>4.11.0</axe.version>
         <bouncycastle.version>1.87</bouncycastle.version>
+        <curator.version>5.9.0</curator.version>
         <dnsjava.version>3.7.1</dnsjava.version>
+        <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
         <errorprone.version>2.49.0</errorprone.version>
         <guava.version>33.8.0-jre</guava.version>
         <classgraph.version>4.8.184</classgraph.version>
@@ -91,6 +93,7 @@
         <!-- Not newer than the protobuf-java that Boot manages. -->
         <protoc.version>4.36.2</protoc.version>
         <re2j.version>1.8</re2j.version>
+        <snappy.version>1.1.10.12</snappy.version>
         <spring-core-test.version>7.0.11</spring-core-test.version>
         <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
         <sshd.version>2.20.1</sshd.version>

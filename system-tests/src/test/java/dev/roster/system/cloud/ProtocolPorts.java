@@ -4,13 +4,13 @@ import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcessBuilder;
 
 /** Where one member serves the clients of other systems. */
-public record ProtocolPorts(int eureka, int config, int consul, int dns, int nacos) {
+public record ProtocolPorts(int eureka, int config, int consul, int dns, int nacos, int zookeeper) {
 
     /** Switches the protocols on, at free ports. */
     static ProtocolPorts enable(RosterProcessBuilder member) {
-        member.property("roster.protocol.enabled", "eureka,config,consul,dns,nacos");
+        member.property("roster.protocol.enabled", "eureka,config,consul,dns,nacos,zookeeper");
         return new ProtocolPorts(draw(member, "eureka"), draw(member, "config"), draw(member, "consul"),
-                draw(member, "dns"), drawForNacos(member));
+                draw(member, "dns"), drawForNacos(member), draw(member, "zookeeper"));
     }
 
     private static int drawForNacos(RosterProcessBuilder member) {
