@@ -1,7 +1,8 @@
 package dev.roster.benchmarks.config;
 
-import dev.roster.benchmarks.config.RatioTable.Asked;
 import dev.roster.benchmarks.measure.HttpCalls;
+import dev.roster.benchmarks.measure.RatioTable;
+import dev.roster.benchmarks.measure.RatioTable.Asked;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WarmUp;
 import dev.roster.benchmarks.measure.WorkDirectory;
@@ -39,7 +40,7 @@ public final class BesideConfigServer {
     private final int applications;
 
     private BesideConfigServer(PrintStream out, long seconds, int rounds, int applications) {
-        this.table = new RatioTable(out, seconds, rounds, applications);
+        this.table = new RatioTable(out, "Config server", "applications", seconds, rounds, applications);
         this.applications = applications;
     }
 

@@ -1,8 +1,9 @@
 package dev.roster.benchmarks.config;
 
-import dev.roster.benchmarks.config.RatioTable.Asked;
 import dev.roster.benchmarks.measure.HttpCalls;
 import dev.roster.benchmarks.measure.Ports;
+import dev.roster.benchmarks.measure.RatioTable;
+import dev.roster.benchmarks.measure.RatioTable.Asked;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import dev.roster.test.RosterProcess;
@@ -46,7 +47,8 @@ public final class ConfigClientReads {
         int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
         int applications = args.length > 2 ? Integer.parseInt(args[2]) : 500;
         try (WorkDirectory work = WorkDirectory.of(args, 3, "config-client-reads")) {
-            run(work.path(), warmUp, applications, new RatioTable(System.out, 1, rounds, applications));
+            run(work.path(), warmUp, applications,
+                    new RatioTable(System.out, "Config server", "applications", 1, rounds, applications));
         }
         System.exit(0);
     }

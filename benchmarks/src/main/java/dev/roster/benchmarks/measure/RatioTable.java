@@ -1,8 +1,5 @@
-package dev.roster.benchmarks.config;
+package dev.roster.benchmarks.measure;
 
-import dev.roster.benchmarks.measure.Latencies;
-import dev.roster.benchmarks.measure.ProcessorUse;
-import dev.roster.benchmarks.measure.WaitingClients;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,33 +9,39 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
-/** Measures Spring Cloud Config server and a server of ours in turn, several times each, and prints the medians with their ratio. */
-final class RatioTable {
+/** Measures a rival and a server of ours in turn, several times each, and prints the medians with their ratio. */
+public final class RatioTable {
 
     private final PrintStream out;
+    private final String rival;
+    private final String itemsName;
     private final long nanos;
     private final int rounds;
-    private final int applications;
+    private final int items;
 
-    RatioTable(PrintStream out, long seconds, int rounds, int applications) {
+    /** Makes a table for a rival, who is asked about some items such as "applications". */
+    public RatioTable(PrintStream out, String rival, String itemsName, long seconds, int rounds, int items) {
         this.out = out;
+        this.rival = rival;
+        this.itemsName = itemsName;
         this.nanos = TimeUnit.SECONDS.toNanos(seconds);
         this.rounds = rounds;
-        this.applications = applications;
+        this.items = items;
     }
 
     /** One measurement. */
     private record Measured(Latencies latencies, double processorMicros) {}
 
     /** A server that is asked for one thing. */
-    record Asked(ProcessHandle server, IntFunction<CompletableFuture<?>> call) {}
+    public record Asked(ProcessHandle server, IntFunction<CompletableFuture<?>> call) {}
 
-    void printHeading() {
-        out.printf(Locale.ROOT, "%,d applications, median of %d × %d s%n%n", applications, rounds,
+    public void printHeading() {
+        out.printf(Locale.ROOT, "%,d %s, median of %d × %d s%n%n", items, itemsName, rounds,
                 TimeUnit.NANOSECONDS.toSeconds(nanos));
-        out.println(
-                "| Operation | Clients | Config server /s | Roster /s | Ratio | Config server p99 | Roster p99 |"
-                        + " Config server processor | Roster processor | Ratio |");
+        out.printf(
+                "| Operation | Clients | %1$s /s | Roster /s | Ratio | %1$s p99 | Roster p99 |"
+                        + " %1$s processor | Roster processor | Ratio |%n",
+                rival);
         out.println("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     }
 
@@ -47,7 +50,7 @@ final class RatioTable {
      *
      * @param all the rival and ours, or ours alone
      */
-    void compare(String operation, List<Asked> all, int... numbersOfClients) throws InterruptedException {
+    public void compare(String operation, List<Asked> all, int... numbersOfClients) throws InterruptedException {
         for (int clients : numbersOfClients) {
             List<List<Measured>> measured = all.stream().<List<Measured>>map(_ -> new ArrayList<>()).toList();
             for (int round = 0; round < rounds; round++) {
@@ -61,7 +64,7 @@ final class RatioTable {
 
     private Measured measure(Asked asked, int clients) throws InterruptedException {
         ProcessorUse use = ProcessorUse.of(asked.server());
-        Latencies latencies = WaitingClients.measure(clients, applications, nanos, asked.call());
+        Latencies latencies = WaitingClients.measure(clients, items, nanos, asked.call());
         return new Measured(latencies, use.seconds() * 1e6 / latencies.count());
     }
 
