@@ -41,6 +41,7 @@
         <module>config-samples</module>
         <module>benchmarks</module>
         <module>system-tests/boot-lines</module>
+        <module>system-tests/spring-cloud</module>
         <module>system-tests</module>
     </modules>
 
