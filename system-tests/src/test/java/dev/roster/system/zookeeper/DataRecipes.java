@@ -87,6 +87,7 @@ final class DataRecipes {
             for (int i = 0; i < 5; i++) {
                 run.noteTold();
             }
+            run.awaitChildren("/locks", 0);
         }
     }
 

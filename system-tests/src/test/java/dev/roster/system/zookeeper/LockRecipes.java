@@ -99,6 +99,7 @@ final class LockRecipes {
             for (int i = 0; i < 3; i++) {
                 run.noteTold();
             }
+            run.awaitChildren("/leader", 0);
         }
     }
 

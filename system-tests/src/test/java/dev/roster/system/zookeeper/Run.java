@@ -60,7 +60,8 @@ final class Run implements AutoCloseable {
     }
 
     void awaitChildren(String path, int count) {
-        Clients.until(() -> first.checkExists().forPath(path) instanceof Stat stat && stat.getNumChildren() == count);
+        // An empty container may be gone.
+        Clients.until(() -> count == (first.checkExists().forPath(path) instanceof Stat s ? s.getNumChildren() : 0));
     }
 
     @Override
