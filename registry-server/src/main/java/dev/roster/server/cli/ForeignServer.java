@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +25,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A server that speaks the HTTP of Eureka or Consul: the original, or Roster at the port of that protocol. */
+/** A server that speaks the HTTP of Eureka or Consul: the original, or Roster at the port of that protocol. For one thread. */
 final class ForeignServer {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int NOT_FOUND = 404;
     private static final int MAX_QUOTED_BYTES = 300;
 
@@ -35,20 +35,25 @@ final class ForeignServer {
     private final String option;
     private final String address;
     private final @Nullable String authorization;
+    private final Duration patience;
+    private boolean timedOut;
 
     /**
      * Makes it.
      *
      * @param option that names it
      * @param credentials a file with a token, or with user, colon and password
+     * @param patience longest wait for an answer
      */
-    ForeignServer(HttpClient client, String option, URI url, @Nullable Path credentials) throws IOException, Refused {
+    ForeignServer(HttpClient client, String option, URI url, @Nullable Path credentials, Duration patience)
+            throws IOException, Refused {
         if (url.getHost() == null || !url.toString().matches("https?://[^?#@]+")) {
             throw new Refused(option
                     + " wants an address that begins with http:// or https://. A password belongs in the file of "
                     + option + "-credentials=….");
         }
         this.client = client;
+        this.patience = patience;
         this.option = option;
         this.address = url.toString().replaceFirst("/$", "");
         this.authorization = credentials == null ? null : authorization(credentials);
@@ -92,6 +97,11 @@ final class ForeignServer {
     }
 
     private HttpResponse<byte[]> exchange(String method, String path, byte[] body) throws Refused {
+        // If each write of a round waited in vain, the copies at the other server would expire. The next round begins with a read.
+        if (timedOut && !method.equals("GET")) {
+            throw new Refused("not sent, since " + address + " has stopped answering");
+        }
+        timedOut = false;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Accept", "application/json").header("Content-Type", "application/json")
@@ -102,9 +112,10 @@ final class ForeignServer {
         // The timeout of a request would not end a body that stalls.
         Future<HttpResponse<byte[]>> response = client.sendAsync(request.build(), BodyHandlers.ofByteArray());
         try {
-            return response.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return response.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             response.cancel(true);
+            timedOut = e instanceof TimeoutException || e.getCause() instanceof HttpTimeoutException;
             throw new Refused(address + " does not answer (" + Objects.requireNonNullElse(e.getCause(), e) + "). Check "
                     + option + ", and --ca-file if it has TLS.");
         } catch (InterruptedException e) {

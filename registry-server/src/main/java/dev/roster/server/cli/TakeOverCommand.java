@@ -22,6 +22,7 @@ final class TakeOverCommand {
     static final String EXAMPLE = "%nExample: bin/roster take-over eureka --from=http://eureka:8761/eureka --to=http://roster:8761/eureka --preview";
     private static final String CONSULS = " --from=http://consul:8500 --to=http://roster:8500";
     private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final PrintStream out;
 
@@ -98,8 +99,8 @@ final class TakeOverCommand {
         }
         try (HttpClient client = ServerConnection.client(caFile)) {
             MirrorRounds rounds = new MirrorRounds(
-                    mirrors.apply(new ForeignServer(client, "--from", from, fromCredentials),
-                            new ForeignServer(client, "--to", to, toCredentials)),
+                    mirrors.apply(new ForeignServer(client, "--from", from, fromCredentials, PATIENCE),
+                            new ForeignServer(client, "--to", to, toCredentials, PATIENCE)),
                     out::println, System::nanoTime);
             MirrorRounds.Tally tally = rounds.first(preview);
             if (preview) {
