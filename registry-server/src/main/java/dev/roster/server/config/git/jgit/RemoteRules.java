@@ -26,7 +26,14 @@ public record RemoteRules(List<String> allowedUrls, Predicate<InetAddress> addre
     }
 
     boolean allows(String url) {
-        return allowedUrls.isEmpty() ? !url.startsWith("http://") : allowedUrls.stream().anyMatch(url::startsWith);
+        return allowedUrls.isEmpty()
+                ? !url.startsWith("http://")
+                : allowedUrls.stream().anyMatch(allowed -> covers(allowed, url));
+    }
+
+    /** Names count whole: {@code https://git.example} does not allow {@code https://git.example.org}. */
+    private static boolean covers(String allowed, String url) {
+        return (url + "/").startsWith(allowed.endsWith("/") || allowed.endsWith(":") ? allowed : allowed + "/");
     }
 
     /** Refuses a repository by its URL, and then by the addresses that its host has now. */
