@@ -8,6 +8,7 @@ import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class GitPoller {
     /** One turn is left for people. */
     private static final int MAX_RUNNING = GitAccess.MAX_WORKING - 1;
+    /** Hosts that are away may take the whole timeout at every poll, so one turn is left for those that answer. */
+    private static final int MAX_UNREACHABLE = MAX_RUNNING - 1;
     /** Pause after a fetch of which nothing could be stored, so that it is still due. */
     private static final Duration REST = Duration.ofSeconds(15);
     private static final Logger log = LoggerFactory.getLogger(GitPoller.class);
@@ -66,11 +70,27 @@ public final class GitPoller {
         access.keepOnly(following);
         resting.values().removeIf(since -> hasPassed(REST, since));
         if (!following.isEmpty() && leads.getAsBoolean()) {
-            following.stream()
+            List<NamespaceName> due = following.stream()
                     .filter(one -> !busy.contains(one) && !resting.containsKey(one) && isDue(view, one, last.get(one)))
                     .sorted(Comparator.comparingLong(one -> last.containsKey(one) ? last.get(one).asOf() : 0))
-                    .limit((long) MAX_RUNNING - busy.size()).forEach(this::begin);
+                    .toList();
+            fillTurns(due, busy, one -> wasUnreachable(last.get(one)));
         }
+    }
+
+    private void fillTurns(List<NamespaceName> due, Set<NamespaceName> busy, Predicate<NamespaceName> unreachable) {
+        List<NamespaceName> turns = new ArrayList<>(busy);
+        for (NamespaceName namespace : due) {
+            if (turns.size() < MAX_RUNNING
+                    && (!unreachable.test(namespace) || turns.stream().filter(unreachable).count() < MAX_UNREACHABLE)) {
+                turns.add(namespace);
+                begin(namespace);
+            }
+        }
+    }
+
+    private static boolean wasUnreachable(@Nullable Fetch last) {
+        return last != null && last.failure() != null && last.failure().cause() == Fetch.Cause.UNREACHABLE;
     }
 
     private boolean isDue(ReadView view, NamespaceName namespace, @Nullable Fetch last) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.ReleaseEntry;
@@ -11,14 +12,15 @@ import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.jgit.Clones;
+import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
-import io.atomix.cluster.Member;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -185,6 +187,29 @@ class GitFetcherTest extends GitFixture {
         member.sources.remove(ADMIN, HERE);
         poller.round();
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void repositoriesThatAreAwayLeaveATurnToTheOthers() {
+        Member cutOff = new Member(new RemoteRules(OWN_URLS, _ -> false, List::of, PATIENCE, 1));
+        for (String name : List.of("mail", "shop", "stock")) {
+            NamespaceName away = new NamespaceName(name);
+            member.sources.set(ADMIN, away, 0, settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+            cutOff.fetcher.fetch(away, null);
+        }
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        host.commit(Map.of("orders.yml", "a: 2"));
+        local.pass(Duration.ofMinutes(1));
+        List<Runnable> begun = new ArrayList<>();
+        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, () -> true, begun::add,
+                local.clock, metrics);
+
+        poller.round();
+        begun.getLast().run();
+        poller.round();
+
+        assertThat(items()).containsEntry("orders", "a: 2");
+        assertThat(begun).hasSize(3);
     }
 
     @Test
