@@ -22,7 +22,6 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import io.atomix.cluster.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -10,7 +10,6 @@ import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.registry.check.OwnCertificate;
-import io.atomix.cluster.Member;
 import java.math.BigInteger;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
