@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** Configuration by HTTP. The real clients, and so gRPC, are in the system tests. */
+/** Configuration by HTTP. The real clients are in the system tests. */
 class ConfigEndpointsTest extends ServerTest {
 
     private static final String V1 = "/v1/cs/configs";
