@@ -42,6 +42,7 @@
         <module>benchmarks</module>
         <module>system-tests/boot-lines</module>
         <module>system-tests/spring-cloud</module>
+        <module>system-tests/nacos</module>
         <module>system-tests</module>
     </modules>
 

@@ -70,6 +70,9 @@ class AllClientsIT {
     @AutoClose
     private Balancer consul;
 
+    @AutoClose
+    private NacosUsers nacos;
+
     private int round;
 
     private static List<Application> applications() {
@@ -101,6 +104,8 @@ class AllClientsIT {
             }
         }
         starting.forEach(SpringProcess::awaitReady);
+        nacos = new NacosUsers(members);
+        nacos.start(directory, "1.4", "3.2");
         forEach(this::assertHealthy);
     }
 
@@ -119,17 +124,20 @@ class AllClientsIT {
 
     @Test
     @Order(2)
-    void applicationsFollowChanges() throws InterruptedException {
+    void applicationsFollowChanges() throws IOException, InterruptedException {
+        nacos.assertAllCallsWork();
         assertAllFollowChanges();
     }
 
     @Test
     @Order(3)
-    void applicationsSurviveAKilledLeader() throws InterruptedException {
+    void applicationsSurviveAKilledLeader() throws IOException, InterruptedException {
         members.cluster().awaitLeader().kill();
         members.cluster().awaitLeader();
 
         assertAllFollowChanges();
+        nacos.assertAllCallsWork();
+        nacos.assertInstancesGoWithThem();
     }
 
     @Test

@@ -86,6 +86,10 @@ final class Members implements AutoCloseable {
         }).toList();
     }
 
+    List<Integer> nacosPorts() {
+        return ports.stream().map(ProtocolPorts::nacos).toList();
+    }
+
     /** Asks one member once; empty if it does not answer or cannot serve now. */
     Optional<Answer> ask(int member, Edge edge, String method, String path, String body) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports(edge).get(member) + path))
