@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class ApolloReader implements SourceReader {
     private static final String METADATA = ".metadata";
     private static final String NAMESPACE_METADATA = ".appnamespace.metadata";
-    private static final String DEFAULT_CLUSTER = "default";
-    private static final String DEFAULT_NAMESPACE = "application";
     private static final int PARTS = 3;
 
     /** Tells whether a path is one of a namespace of Apollo. */
@@ -60,30 +59,21 @@ final class ApolloReader implements SourceReader {
                     ".properties, .yml, .yaml, .json, .xml or .txt"));
             return;
         }
-        boolean properties = file.format() == DocumentFormat.PROPERTIES;
-        String namespace = properties || !options.keepExtensions() ? file.stem() : parts[2];
+        boolean isPublic = Stream.of(parts[2], ApolloName.plain(parts[2]))
+                .anyMatch(one -> open.contains(parts[0] + "+" + one));
+        ApolloName name = new ApolloName(parts[0], parts[1], parts[2],
+                isPublic && !file.stem().equals(ApolloName.DEFAULT_NAMESPACE));
         String environment = environmentOf(entry);
-        String takenFor = "namespace " + (properties ? file.stem() : parts[2]) + " of " + parts[0] + ", cluster "
-                + parts[1] + (environment == null ? "" : ", environment " + environment);
-        String name;
-        if (file.stem().equals(DEFAULT_NAMESPACE) && namespace.equals(DEFAULT_NAMESPACE)) {
-            name = parts[0];
-        } else if (open.contains(parts[0] + "+" + parts[2])
-                || (open.contains(parts[0] + "+" + file.stem()) && properties)) {
-            name = namespace;
-            takenFor += ", public";
-        } else {
-            name = parts[0] + "." + namespace;
-        }
-        String said = takenFor;
-        findings.addFile(entry, parts[1].equals(DEFAULT_CLUSTER) ? name : name + "-" + parts[1],
-                text -> document(file.format(), text, said));
+        String takenFor = "namespace " + name.namespace() + " of " + name.app() + ", cluster " + name.cluster()
+                + (environment == null ? "" : ", environment " + environment) + (name.isPublic() ? ", public" : "");
+        findings.addFile(entry, name.item(options.keepExtensions()),
+                text -> document(name, file.format(), text, takenFor));
     }
 
-    private static Found document(DocumentFormat format, String text, String takenFor) {
+    private static Found document(ApolloName name, DocumentFormat format, String text, String takenFor) {
         String document = ApolloItems.isList(format, text) ? ApolloItems.document(format, text) : text;
         boolean list = JsonList.isOne(format, document);
-        return new Found(list ? DocumentFormat.TEXT : format, document,
+        return new Found(list ? DocumentFormat.TEXT : format, document, name.details(),
                 list ? takenFor + ", " + JsonList.TAKEN_FOR : takenFor);
     }
 

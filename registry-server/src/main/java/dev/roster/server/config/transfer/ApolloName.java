@@ -1,0 +1,64 @@
+package dev.roster.server.config.transfer;
+
+import dev.roster.server.config.ItemDetails;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.format.DocumentFormat;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What Apollo calls a document. Several of these lead to the same name of an item, so its labels say which one is meant.
+ *
+ * @param namespace Apollo's, with the extension of its format unless that is {@code .properties}
+ * @param isPublic whether all applications share it
+ */
+public record ApolloName(String app, String cluster, String namespace, boolean isPublic) {
+
+    public static final String DEFAULT_CLUSTER = "default";
+    public static final String APP_LABEL = "apollo/app";
+
+    static final String DEFAULT_NAMESPACE = "application";
+
+    private static final String CLUSTER_LABEL = "apollo/cluster";
+    private static final String NAMESPACE_LABEL = "apollo/namespace";
+    private static final String PUBLIC_LABEL = "apollo/public";
+
+    public ApolloName {
+        namespace = plain(namespace);
+    }
+
+    /** Returns a namespace without the extension {@code .properties}. */
+    public static String plain(String namespace) {
+        return DocumentFile.of(namespace).filter(file -> file.format() == DocumentFormat.PROPERTIES)
+                .map(DocumentFile::stem).orElse(namespace);
+    }
+
+    /** Returns the names that its item may have, the more exact one first. */
+    public Stream<ItemName> items() {
+        return Stream.of(item(true), item(false)).distinct().filter(ItemName::isValid).map(ItemName::new);
+    }
+
+    /** Tells whether it means one of its {@link #items}. Labels must not contradict it; where none names the namespace, the format must fit. */
+    public boolean means(ItemDetails details, DocumentFormat format) {
+        Map<String, String> labels = details.labels();
+        boolean sameNamespace = labels.containsKey(NAMESPACE_LABEL)
+                ? namespace.equals(plain(labels.get(NAMESPACE_LABEL)))
+                : DocumentFile.of(namespace).map(file -> format == file.format() || format == DocumentFormat.TEXT)
+                        .orElse(format != DocumentFormat.TEXT && format != DocumentFormat.XML);
+        return sameNamespace && isPublic == Boolean.parseBoolean(labels.get(PUBLIC_LABEL))
+                && cluster.equals(labels.getOrDefault(CLUSTER_LABEL, cluster))
+                && (isPublic || app.equals(labels.getOrDefault(APP_LABEL, app)));
+    }
+
+    String item(boolean keepExtension) {
+        String stem = keepExtension ? namespace : DocumentFile.of(namespace).map(DocumentFile::stem).orElse(namespace);
+        String own = stem.equals(DEFAULT_NAMESPACE) ? app : app + "." + stem;
+        return (isPublic ? stem : own) + (cluster.equals(DEFAULT_CLUSTER) ? "" : "-" + cluster);
+    }
+
+    ItemDetails details() {
+        return new ItemDetails(new TreeMap<>(Map.of(APP_LABEL, app, CLUSTER_LABEL, cluster, NAMESPACE_LABEL, namespace,
+                PUBLIC_LABEL, Boolean.toString(isPublic))), null, null, 0);
+    }
+}
