@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,12 @@ public final class ConfigView {
     public OptionalLong currentSince(ItemKey item) {
         Optional<KeyValue> head = view.find(ConfigKeys.head(item));
         return head.isPresent() ? OptionalLong.of(head.get().modified().value()) : OptionalLong.empty();
+    }
+
+    /** Returns the store revisions at which an item was last published or deleted, and last got details. */
+    public LongStream changeRevisions(ItemKey item) {
+        return Stream.of(ConfigKeys.head(item), ConfigKeys.deleted(item), ConfigKeys.details(item))
+                .flatMap(key -> view.find(key).stream()).mapToLong(stored -> stored.modified().value());
     }
 
     /** Returns the current version of an item, if the item exists. */

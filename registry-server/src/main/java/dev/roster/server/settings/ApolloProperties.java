@@ -3,6 +3,8 @@ package dev.roster.server.settings;
 import dev.roster.server.argument.NamespaceName;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -10,13 +12,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param port Port for clients; 0 takes any that is free.
  * @param namespace Namespace of the items.
+ * @param keysNamespace Namespace whose items hold the access keys, one item for each application.
+ * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
  */
 public record ApolloProperties(@DefaultValue("8080") @Min(0) @Max(65535) int port,
-        @DefaultValue("default") String namespace)
+        @DefaultValue("default") String namespace, @DefaultValue("apollo-keys") String keysNamespace,
+        @Nullable URI advertisedUrl)
         implements
             ProtocolProperties.Listener {
 
     public ApolloProperties {
-        var _ = new NamespaceName(namespace);
+        ProtocolProperties.checkUrl(advertisedUrl);
+        if (new NamespaceName(namespace).equals(new NamespaceName(keysNamespace))) {
+            throw new IllegalArgumentException(
+                    "keys-namespace is " + keysNamespace + ", expected another one than clients read");
+        }
     }
 }

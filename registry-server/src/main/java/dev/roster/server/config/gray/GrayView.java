@@ -5,8 +5,11 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Configuration at one revision as one client has it. Checks no access. May be used by any thread. */
 public final class GrayView {
@@ -34,6 +37,13 @@ public final class GrayView {
      */
     public Release getRelease(ItemKey item) {
         return findRelease(item).orElseGet(() -> config.getRelease(item));
+    }
+
+    /** Returns {@link ConfigView#changeRevisions}, and those at which gray releases of the item last moved or ended. */
+    public LongStream changeRevisions(ItemKey item) {
+        Stream<KeyValue> grays = Stream.concat(view.find(GrayMark.of(item)).stream(),
+                view.read(GrayReleases.GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().stream());
+        return LongStream.concat(config.changeRevisions(item), grays.mapToLong(stored -> stored.modified().value()));
     }
 
     /** Tells whether a gray release of an item runs. */

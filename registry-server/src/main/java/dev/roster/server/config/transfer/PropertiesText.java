@@ -1,11 +1,11 @@
 package dev.roster.server.config.transfer;
 
 /** Writes properties so that the formats of Java read the same keys and values. For one thread. */
-final class PropertiesText {
+public final class PropertiesText {
     private final StringBuilder text = new StringBuilder();
 
     /** Writes a property. */
-    void add(String key, String value) {
+    public void add(String key, String value) {
         escape(key, true);
         text.append('=');
         escape(value, false);

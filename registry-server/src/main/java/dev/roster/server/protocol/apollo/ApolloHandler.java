@@ -1,0 +1,199 @@
+package dev.roster.server.protocol.apollo;
+
+import dev.roster.server.config.apollo.AccessKeys.AccessKey;
+import dev.roster.server.config.apollo.ApolloClient;
+import dev.roster.server.config.apollo.ApolloConfigs;
+import dev.roster.server.config.apollo.ApolloConfigs.Config;
+import dev.roster.server.config.gray.GrayClient;
+import dev.roster.server.config.transfer.PropertiesText;
+import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.web.CallerQuota;
+import dev.roster.server.web.ProblemException;
+import dev.roster.server.web.ProblemKind;
+import dev.roster.server.web.ProblemReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Takes every request at the port for Apollo's clients through the gate, and sends what comes of it. */
+public final class ApolloHandler implements HttpHandler {
+
+    private static final Operation SERVICES = Operation.read("services").open().blocking();
+    private static final Operation SIGNATURE = Operation.read("signature").open().blocking();
+    private static final Operation READ = Operation.read("configs").blocking();
+    private static final Operation POLL = Operation.read("notifications").lasting().blocking();
+    private static final Pattern NAMESPACE_PATH = Pattern
+            .compile(
+                    "/(?<form>configs|configfiles(?:/json|/raw)?)/(?<app>[^/]+)/(?<cluster>[^/]+)/(?<namespace>[^/]+)");
+    private static final int MAX_NAME_CHARACTERS = 128;
+
+    /** Longer documents wait for their turn to be taken apart. */
+    private static final int MAX_LIGHT_CHARACTERS = 64 * 1024;
+
+    private final Gate gate;
+    private final Signatures signatures;
+    private final ApolloConfigs configs;
+    private final Notifications notifications;
+    private final Supplier<Map<String, String>> memberUrls;
+    private final HeavyWork heavy;
+
+    record ServiceResponse(String appName, String instanceId, String homepageUrl) {}
+
+    record ConfigResponse(String appId, String cluster, String namespaceName, Map<String, String> configurations,
+            String releaseKey) {}
+
+    private record Request(HttpExchange exchange, Map<String, List<String>> query) {
+
+        static Request of(HttpExchange exchange) {
+            try {
+                return new Request(exchange, exchange.query());
+            } catch (IllegalArgumentException e) {
+                throw ProblemException.invalidArgument("query", null,
+                        "two hexadecimal digits behind each percent sign");
+            }
+        }
+
+        String get(String name) {
+            return query.getOrDefault(name, List.of("")).getFirst();
+        }
+
+        GrayClient gray() {
+            return GrayClient.at(get("ip").isEmpty() ? exchange.address() : get("ip"),
+                    get("label").isEmpty() ? Map.of() : Map.of("label", get("label")));
+        }
+    }
+
+    /**
+     * Makes it.
+     *
+     * @param memberUrls where clients reach the members, by id; may wait
+     */
+    public ApolloHandler(Gate gate, Signatures signatures, ApolloConfigs configs, Notifications notifications,
+            Supplier<Map<String, String>> memberUrls, HeavyWork heavy) {
+        this.gate = gate;
+        this.signatures = signatures;
+        this.configs = configs;
+        this.notifications = notifications;
+        this.memberUrls = memberUrls;
+        this.heavy = heavy;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        try {
+            var _ = route(Request.of(exchange)).exceptionally(failure -> Reply.of(gate.problem(failure)))
+                    .thenAccept(reply -> reply.send(exchange));
+        } catch (ProblemException e) {
+            Reply.of(e.report()).send(exchange);
+        }
+    }
+
+    private CompletableFuture<Reply> route(Request request) {
+        HttpExchange exchange = request.exchange;
+        if (!exchange.method().equals("GET")) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED,
+                    "Configuration is only read here; publish by Roster's console or API").withHeader("Allow", "GET"));
+        }
+        Matcher path = NAMESPACE_PATH.matcher(exchange.path());
+        if (path.matches()) {
+            return call(READ, request, path.group("app"), path.group("cluster"),
+                    client -> read(request, client, path.group("form"), path.group("namespace")));
+        }
+        return switch (exchange.path()) {
+            case "/services/config" ->
+                gate.call(SERVICES, exchange, null, _ -> CompletableFuture.completedFuture(services()));
+            case "/notifications/v2" -> call(POLL, request, request.get("appId"), request.get("cluster"),
+                    client -> notifications.poll(exchange, client, request.get("notifications")));
+            default ->
+                throw notFound("Ask for /services/config, /notifications/v2 or /configs/{appId}/{cluster}/{namespace}");
+        };
+    }
+
+    /** A signed request passes the gate twice: as a stranger's to find its key, then with the token of that key. */
+    private CompletableFuture<Reply> call(Operation operation, Request request, String app, String cluster,
+            Function<ApolloClient, CompletableFuture<Reply>> work) {
+        requireLength("appId", app, 1);
+        requireLength("cluster", cluster, 1);
+        requireLength("dataCenter", request.get("dataCenter"), 0);
+        HttpExchange exchange = request.exchange;
+        boolean signed = Signatures.isSigned(exchange);
+        CompletableFuture<Optional<AccessKey>> verified = signed
+                ? gate.call(SIGNATURE, exchange, null,
+                        _ -> CompletableFuture.completedFuture(signatures.verify(exchange, app)))
+                : CompletableFuture.completedFuture(Optional.empty());
+        return verified.thenCompose(key -> {
+            Credentials credentials = signed ? key.map(AccessKey::token).orElse(null) : exchange.credentials();
+            CompletableFuture<Reply> reply = gate.call(operation, exchange, credentials,
+                    caller -> work
+                            .apply(new ApolloClient(caller, app, cluster, request.get("dataCenter"), key.isPresent())));
+            exchange.onClose(() -> reply.cancel(false));
+            return reply;
+        });
+    }
+
+    private Reply services() {
+        return Reply.json(memberUrls.get().entrySet().stream().map(member -> new ServiceResponse("APOLLO-CONFIGSERVICE",
+                member.getKey(), member.getValue() + (member.getValue().endsWith("/") ? "" : "/"))).toList());
+    }
+
+    private CompletableFuture<Reply> read(Request request, ApolloClient client, String form, String namespace) {
+        Config config = configs.find(client, namespace, request.gray()).orElseThrow(() -> notFound(
+                "No item in " + gate.namespace() + " stands for the namespace " + namespace + " of " + client.app()));
+        if (form.equals("configs") && config.releaseKey().equals(request.get("releaseKey"))) {
+            return CompletableFuture.completedFuture(Reply.NOT_MODIFIED);
+        }
+        boolean light = config.releases().stream()
+                .allMatch(release -> release.content().length() <= MAX_LIGHT_CHARACTERS);
+        try {
+            return CompletableFuture.completedFuture(light
+                    ? write(client, config, form)
+                    : heavy.call(CallerQuota.holder(client.caller()), () -> write(client, config, form)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(new CancellationException("the member stops"));
+        } catch (Exception e) {
+            // The edge of the call: the gate knows what each failure means.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private Reply write(ApolloClient client, Config config, String form) {
+        Map<String, String> values = configs.values(config);
+        return switch (form) {
+            case "configs" -> Reply.json(new ConfigResponse(client.app(), config.cluster(), config.namespace(), values,
+                    config.releaseKey()));
+            case "configfiles/json" -> Reply.json(values);
+            case "configfiles/raw" ->
+                Reply.text(config.isFile() ? values.getOrDefault(ApolloConfigs.CONTENT, "") : text(values));
+            default -> Reply.text(text(values));
+        };
+    }
+
+    private static String text(Map<String, String> values) {
+        PropertiesText text = new PropertiesText();
+        values.forEach(text::add);
+        return text.toString();
+    }
+
+    private static void requireLength(String field, String value, int least) {
+        if (value.length() < least || value.length() > MAX_NAME_CHARACTERS) {
+            throw ProblemException.invalidArgument(field, value.length() + " characters",
+                    least + " to " + MAX_NAME_CHARACTERS + " characters");
+        }
+    }
+
+    private static ProblemException notFound(String detail) {
+        return new ProblemException(ProblemReport.of(ProblemKind.NOT_FOUND, detail));
+    }
+}
