@@ -40,6 +40,7 @@
         <module>registry-client-starter-boot3</module>
         <module>config-samples</module>
         <module>benchmarks</module>
+        <module>system-tests/apollo</module>
         <module>system-tests/boot-lines</module>
         <module>system-tests/spring-cloud</module>
         <module>system-tests/nacos</module>

@@ -4,13 +4,13 @@ import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcessBuilder;
 
 /** Where one member serves the clients of other systems. */
-public record ProtocolPorts(int eureka, int config, int consul, int dns, int nacos, int zookeeper) {
+public record ProtocolPorts(int eureka, int config, int consul, int dns, int apollo, int nacos, int zookeeper) {
 
     /** Switches the protocols on, at free ports. */
     static ProtocolPorts enable(RosterProcessBuilder member) {
-        member.property("roster.protocol.enabled", "eureka,config,consul,dns,nacos,zookeeper");
+        member.property("roster.protocol.enabled", "eureka,config,consul,dns,apollo,nacos,zookeeper");
         return new ProtocolPorts(draw(member, "eureka"), draw(member, "config"), draw(member, "consul"),
-                draw(member, "dns"), drawForNacos(member), draw(member, "zookeeper"));
+                draw(member, "dns"), draw(member, "apollo"), drawForNacos(member), draw(member, "zookeeper"));
     }
 
     private static int drawForNacos(RosterProcessBuilder member) {
