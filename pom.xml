@@ -100,6 +100,7 @@
         <spring-core-test.version>7.0.11</spring-core-test.version>
         <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
         <sshd.version>2.20.1</sshd.version>
+        <nacos.version>2.5.2</nacos.version>
         <zookeeper.version>3.9.6</zookeeper.version>
 
         <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
