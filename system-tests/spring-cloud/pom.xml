@@ -15,6 +15,7 @@
         <module>eureka-server</module>
         <module>config-server</module>
         <module>clients</module>
+        <module>alibaba</module>
     </modules>
 
     <properties>

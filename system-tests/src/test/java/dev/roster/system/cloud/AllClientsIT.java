@@ -82,7 +82,10 @@ class AllClientsIT {
                                 new Application(Clients.CONSUL, line)))
                 : Stream.of(new Application(Clients.NETFLIX, "2.7"), new Application(Clients.NETFLIX, "4.2"),
                         new Application(Clients.CONSUL, "3.5"), new Application(Clients.CONSUL, "4.2"));
-        return Stream.concat(others, Stream.of(new Application(Clients.STARTER, "4.2"))).toList();
+        return Stream
+                .concat(others,
+                        Stream.of(new Application(Clients.ALIBABA, "4.0"), new Application(Clients.STARTER, "4.2")))
+                .toList();
     }
 
     @BeforeAll

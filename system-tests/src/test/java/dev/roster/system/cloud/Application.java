@@ -28,6 +28,9 @@ record Application(Clients clients, String line) {
         /** Spring Cloud Consul, for discovery and configuration. */
         CONSUL("eureka|netflix|cloud-config|starter-config|httpclient5|httpcore5"),
 
+        /** Spring Cloud Alibaba, for discovery and configuration by Nacos. */
+        ALIBABA("eureka|consul"),
+
         STARTER("webflux|netty|integration");
 
         private final Pattern otherJars;
@@ -42,7 +45,11 @@ record Application(Clients clients, String line) {
     }
 
     SpringProcess start(Path directory, Members members, Balancer consul, boolean shortIntervals) throws IOException {
-        String module = (clients == Clients.STARTER ? "boot-lines/boot-" : "spring-cloud/clients/clients-") + line;
+        String module = switch (clients) {
+            case NETFLIX, CONSUL -> "spring-cloud/clients/clients-" + line;
+            case ALIBABA -> "spring-cloud/alibaba";
+            case STARTER -> "boot-lines/boot-" + line;
+        };
         List<Path> jars = SpringProcess.jars(module).stream()
                 .filter(jar -> !clients.otherJars.matcher(jar.getFileName().toString()).find()).toList();
         List<String> properties = new ArrayList<>(List.of("spring.application.name=" + name(),
@@ -68,6 +75,13 @@ record Application(Clients clients, String line) {
                     "spring.cloud.consul.host=127.0.0.1", "spring.cloud.consul.port=" + consul.port(),
                     "spring.cloud.consul.discovery.acl-token=" + token,
                     "spring.cloud.consul.config.acl-token=" + token);
+            case ALIBABA -> List.of("spring.config.import=nacos:application.properties,nacos:" + name() + ".properties",
+                    "spring.cloud.nacos.server-addr=" + urls("127.0.0.1:%d", members.nacosPorts()),
+                    "spring.cloud.nacos.discovery.ip=127.0.0.1",
+                    "spring.cloud.nacos.username=app", "spring.cloud.nacos.password=" + token,
+                    "spring.cloud.nacos.config.timeout=60000",
+                    // A busy machine may take longer than the 3 s that the first registration has. The client repeats it.
+                    "spring.cloud.nacos.discovery.fail-fast=false");
             case STARTER -> List.of("spring.config.import=roster:", "roster.client.token=" + token,
                     "roster.client.addresses=" + urls("http://127.0.0.1:%d", members.ports(Edge.API)),
                     "roster.client.last-good.enabled=false", "roster.config.timeout=60s");

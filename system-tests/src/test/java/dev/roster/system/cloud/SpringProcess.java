@@ -75,7 +75,8 @@ public final class SpringProcess implements AutoCloseable {
                 "-cp", classPath, "-d", classes.toString(), source.toString())).as("compiling %s", source).isZero();
         int port = FreePorts.next();
         List<String> arguments = new ArrayList<>(
-                List.of("-Xms128m", "-Xmx512m", "-cp", classPath, main, "--server.address=127.0.0.1",
+                List.of("-Xms128m", "-Xmx512m", "-Duser.home=" + directory.toAbsolutePath(), "-cp", classPath, main,
+                        "--server.address=127.0.0.1",
                         "--server.port=" + port, "--logging.level." + main + "=info"));
         properties.forEach(property -> arguments.add("--" + property));
         return new SpringProcess(JavaProcess.start(Runtime.version().feature(), directory, arguments), port);
