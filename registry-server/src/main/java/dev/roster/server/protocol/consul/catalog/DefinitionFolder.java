@@ -7,10 +7,12 @@ import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.StoreException.StateFullException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,9 +74,16 @@ public final class DefinitionFolder {
         InstanceKey key = service.key(registrar.namespace());
         boolean unchanged = seen.findInstance(key).flatMap(DeclaredService::of)
                 .filter(before -> service.after(before, true).registration().equals(before.registration())).isPresent();
-        if (!unchanged) {
+        if (unchanged) {
+            return;
+        }
+        try {
             audited("instance.register", key, () -> registrar.register(CALLER, seen, service, true));
             troubles.noteUnsupported(CALLER, service.checks());
+        } catch (RegistryException | InvalidArgumentException | StateFullException e) {
+            // The round goes on: its removals may make the room that is missing.
+            troubles.note(Troubles.Kind.REFUSED_REGISTRATION, CALLER,
+                    service.id() + " is not registered as its file says: " + e.getMessage());
         }
     }
 

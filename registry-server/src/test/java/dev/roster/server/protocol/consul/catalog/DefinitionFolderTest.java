@@ -3,6 +3,11 @@ package dev.roster.server.protocol.consul.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.security.Quotas;
+import dev.roster.server.security.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +46,26 @@ class DefinitionFolderTest extends CatalogServerTest {
         Files.delete(folder.resolve("d.json"));
         consul.definitions(folder).apply();
         assertThat(each("catalog/service/$", "/ServiceID")).containsExactly("$b", "$client");
+    }
+
+    @Test
+    void aRefusedServiceHoldsUpNoOtherChange(@Autowired Quotas quotas) throws IOException {
+        Caller admin = new Caller("admin", Role.ADMIN, Caller.Means.TOKEN, "127.0.0.1", null);
+        write("b.json", "{'services':[{'name':'$','address':'kept.test','port':1},{'name':'$','address':'old.test'}]}");
+        consul.definitions(folder).apply();
+        write("a.json", "{'service':{'name':'$','address':'refused.test'}}");
+        write("b.json", "{'service':{'name':'$','address':'kept.test','port':2}}");
+        NamespaceQuota before = quotas.of(NAMESPACE);
+        NamespaceQuota full = new NamespaceQuota(1, before.items(), before.streams(), before.requests());
+
+        var _ = AuditContext.outside(() -> quotas.set(admin, NAMESPACE, full));
+        try {
+            consul.definitions(folder).apply();
+        } finally {
+            var _ = AuditContext.outside(() -> quotas.set(admin, NAMESPACE, before));
+        }
+
+        assertThat(each("catalog/service/$", "/ServicePort")).containsExactly("2");
     }
 
     @ParameterizedTest
