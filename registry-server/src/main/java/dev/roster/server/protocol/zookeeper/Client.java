@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class Client {
     /** Lasts as long as the connection, and ends it when its caller loses a right. */
     private static final Operation PRESENCE = Operation.read("session").lasting();
 
+    private static final String TOKEN_PREFIX = "rst_";
     private static final int MAX_IDENTITIES = 32;
 
     /** As for a header of HTTP. */
@@ -134,7 +136,10 @@ final class Client {
             return new Request(OpCode.AUTH, _ -> Reply.AUTH_FAILED.now());
         }
         return switch (scheme) {
-            case "digest" -> digest(Identity.digest(secret), secret.substring(secret.indexOf(':') + 1));
+            // A token without a name would be the name, which ACLs show in clear.
+            case "digest" -> secret.startsWith(TOKEN_PREFIX) && !secret.contains(":")
+                    ? signIn(new Credentials.Bearer(secret), false)
+                    : digest(Identity.digest(secret), secret.substring(secret.indexOf(':') + 1));
             case "roster", "super" -> {
                 String[] parts = secret.split(":", 2);
                 yield signIn(parts.length == 1
@@ -147,7 +152,7 @@ final class Client {
     }
 
     private Request digest(Identity identity, String password) {
-        Request rest = password.startsWith("rst_")
+        Request rest = password.startsWith(TOKEN_PREFIX)
                 ? signIn(new Credentials.Bearer(password), false)
                 : new Request(OpCode.AUTH, _ -> Reply.EMPTY.now());
         return new Request(OpCode.AUTH, List.of(), rest.shown(), access -> {
@@ -174,6 +179,10 @@ final class Client {
     private void bePresent() {
         endPresence();
         presence = edge.gate().call(PRESENCE, peer, credentials, _ -> new CompletableFuture<>());
+        if (presence.isCompletedExceptionally()) {
+            // Or each attempt of a client without a stream would store a session, or keep one alive.
+            throw new CompletionException(presence.exceptionNow());
+        }
         var _ = presence.whenComplete((_, failure) -> {
             if (!(failure instanceof CancellationException)) {
                 conversation.ended();

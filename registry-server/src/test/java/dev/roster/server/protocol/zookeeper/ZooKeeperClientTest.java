@@ -206,6 +206,13 @@ class ZooKeeperClientTest extends ClientFixture {
     }
 
     @Test
+    void putsNoTokenIntoAnAcl() throws Exception {
+        ZooKeeper nameless = signedIn("digest", adminToken());
+
+        assertRefused(Code.INVALIDACL, () -> nameless.setACL("/", Ids.CREATOR_ALL_ACL, -1));
+    }
+
+    @Test
     void letsInByTokenUntilThatIsRevoked() throws Exception {
         JsonNode issued = read(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST", """
                 {"description": "reads znodes", "role": "reader"}""")), JsonNode.class);
