@@ -85,7 +85,7 @@ record ChangeRun(Draft draft, Tree tree, long session, Access access, Znodes.Vou
         Znode before = access.permitted(draft.find(path), Acl.ADMIN);
         expect(set.version(), before.aclVersion());
         Znode after = before.with(acl);
-        draft.setAcl(path, after);
+        draft.setAcl(path, before, after);
         return new Step(path, after);
     }
 

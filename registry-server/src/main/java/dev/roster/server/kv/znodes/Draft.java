@@ -100,9 +100,11 @@ final class Draft {
         put(path, after, data, ZnodeEvent.Type.DATA);
     }
 
-    void setAcl(String path, Znode node) {
-        weigh(Paths.bytesOf(path) + node.acl().weight());
-        open.nodes.put(path, Optional.of(node));
+    void setAcl(String path, Znode before, Znode after) {
+        // Usage leaves ACLs out, but they must not grow where there is no room.
+        grow(0, Math.max(0, after.acl().weight() - before.acl().weight()));
+        weigh(Paths.bytesOf(path) + after.acl().weight());
+        open.nodes.put(path, Optional.of(after));
     }
 
     void remove(String path, Znode node) {

@@ -15,6 +15,7 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
@@ -95,34 +96,44 @@ public final class Sessions {
     /**
      * Takes a session away from the connection that had it, and renews it. Afterwards this replica shows all that its client has seen.
      *
-     * @return fails with {@code SESSION_EXPIRED} only if a majority knows no such ticket
+     * @return fails with {@code SESSION_EXPIRED} only if a majority knows no such ticket. The ephemeral znodes of an ended session are gone
+     *     by then: its client creates them again at once, and would take the old ones for its own
      */
     public CompletableFuture<Session> resume(Ticket ticket) {
-        Key key = layout.session(ticket.id);
-        return store.linearizableView().thenCompose(view -> {
-            KeyValue stored = view.find(key).orElseThrow(() -> new ZnodeException(Reason.SESSION_EXPIRED));
-            ValueReader record = new ValueReader(stored.value(), Layout.VERSION);
-            ZnodeException.require(MessageDigest.isEqual(record.bytes("password"), ticket.hash()),
-                    Reason.SESSION_EXPIRED);
-            Duration timeout = record.duration("timeout");
-            return renew(stored.lease())
-                    .thenCompose(
-                            _ -> commit(Txn.when(List.of(Compare.exists(key)), new UpdateKey(key, null, null, false))))
-                    .thenApply(result -> {
-                        ZnodeException.require(result.succeeded(), Reason.SESSION_EXPIRED);
-                        return new Session(ticket.id, timeout, key, stored.lease(), result.revision());
-                    });
-        });
+        return store.linearizableView().thenCompose(view -> view.find(layout.session(ticket.id))
+                .map(stored -> takeOver(ticket, stored)).orElseGet(() -> expired(view, ticket.id)));
+    }
+
+    private CompletableFuture<Session> takeOver(Ticket ticket, KeyValue stored) {
+        Key key = stored.key();
+        ValueReader record = new ValueReader(stored.value(), Layout.VERSION);
+        ZnodeException.require(MessageDigest.isEqual(record.bytes("password"), ticket.hash()), Reason.SESSION_EXPIRED);
+        Duration timeout = record.duration("timeout");
+        // A session that ends just now counts as moved, which makes its client ask again.
+        return renew(stored.lease(), Reason.SESSION_MOVED)
+                .thenCompose(_ -> commit(Txn.when(List.of(Compare.exists(key)), new UpdateKey(key, null, null, false))))
+                .thenApply(result -> {
+                    ZnodeException.require(result.succeeded(), Reason.SESSION_MOVED);
+                    return new Session(ticket.id, timeout, key, stored.lease(), result.revision());
+                });
+    }
+
+    /** Only znodes in the same view prove that the session has ended. Without them it may be one that is about to begin. */
+    private CompletableFuture<Session> expired(ReadView view, long id) {
+        CompletableFuture<Session> refusal = CompletableFuture.failedFuture(new ZnodeException(Reason.SESSION_EXPIRED));
+        return view.read(layout.ephemeralsOf(id), 1).keys().isEmpty()
+                ? refusal
+                : reaper.clearUpAfter(id).thenCompose(_ -> refusal);
     }
 
     /** Gives a session its full time again. */
     public CompletableFuture<Void> renew(Session session) {
-        return renew(session.lease());
+        return renew(session.lease(), Reason.SESSION_EXPIRED);
     }
 
-    private CompletableFuture<Void> renew(LeaseId lease) {
+    private CompletableFuture<Void> renew(LeaseId lease, Reason ifGone) {
         return store.keepAlive(List.of(lease))
-                .thenAccept(gone -> ZnodeException.require(gone.isEmpty(), Reason.SESSION_EXPIRED));
+                .thenAccept(gone -> ZnodeException.require(gone.isEmpty(), ifGone));
     }
 
     /** Ends a session. Completes when its ephemeral znodes are gone. */

@@ -70,7 +70,12 @@ public final class Watcher {
     public void restore(Access access, Mode mode, String path, long seenZxid) {
         synchronized (watches) {
             ZnodeView view = znodes.view(access);
-            Optional<Znode> node = view.isGranted(path) ? view.find(path) : Optional.empty();
+            if (!view.isGranted(path)) {
+                // The client may yet sign in. Until then it hears nothing of the path.
+                watches.add(this, new Watches.Watch(mode, path));
+                return;
+            }
+            Optional<Znode> node = view.find(path);
             missed(mode, node, seenZxid).ifPresentOrElse(
                     type -> listener
                             .fired(new ZnodeEvent(view.zxid(), type, path, node.map(Znode::acl).orElse(Acl.OPEN))),

@@ -155,6 +155,29 @@ class ZnodesTest {
     }
 
     @Test
+    void callsASessionExpiredOnlyWhenItsEphemeralsAreGone() {
+        write(create("/instance", Kind.EPHEMERAL));
+        beforeCommits.add(() -> pass(TIMEOUT.multipliedBy(2)));
+
+        assertRefused(Reason.SESSION_MOVED, () -> await(here.sessions().resume(ticket)));
+        assertRefused(Reason.SESSION_EXPIRED, () -> await(here.sessions().resume(ticket)));
+
+        assertThat(children("/")).containsExactly("zookeeper");
+    }
+
+    @Test
+    void keepsAWatchThatIsRestoredBeforeItsClientSignsIn() {
+        Access stranger = new Access(new Caller("stranger", Role.NONE, Caller.Means.NONE, "127.0.0.1", null), List.of(),
+                false);
+        long seen = write(create("/a", Kind.PERSISTENT)).zxid();
+
+        watcher().restore(stranger, Mode.DATA, "/a", seen);
+        write(new Change.SetData("/a", null, 0));
+
+        assertThat(told).containsExactly("DATA /a");
+    }
+
+    @Test
     void reapsContainersThatHadChildrenAndZnodesWhoseTimeIsOver() {
         write(create("/unused", Kind.CONTAINER), create("/used", Kind.CONTAINER), create("/used/a", Kind.PERSISTENT),
                 new Change.Delete("/used/a", 0),
@@ -244,6 +267,7 @@ class ZnodesTest {
 
         assertRefused(Reason.QUOTA_EXCEEDED, () -> write(create("/b", Kind.PERSISTENT)));
         assertRefused(Reason.QUOTA_EXCEEDED, () -> write(new Change.SetData("/a", ByteBuffer.allocate(9), 0)));
+        assertRefused(Reason.QUOTA_EXCEEDED, () -> write(new Change.SetAcl("/a", Acl.READ_ONLY, 0)));
         assertThat(write(new Change.Delete("/a", 0), create("/b", Kind.PERSISTENT)).steps()).hasSize(2);
     }
 
