@@ -6,6 +6,7 @@ import dev.roster.server.protocol.Gates;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.GrpcServices;
+import dev.roster.server.protocol.nacos.Isolation;
 import dev.roster.server.protocol.nacos.NacosError;
 import dev.roster.server.protocol.nacos.OpenApi;
 import dev.roster.server.protocol.nacos.ServerCalls;
@@ -14,6 +15,7 @@ import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.security.Tickets;
 import dev.roster.server.settings.ProtocolProperties;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
@@ -35,9 +37,20 @@ class NacosPortConfiguration {
     }
 
     @Bean
-    Routes nacosRoutes(Gates gates, Tenants tenants, List<Calls> parts, ClusterView cluster, SecureRandom random) {
+    GrpcServices nacosGrpcServices(Gates gates, Tenants tenants, List<Calls> parts, ClusterView cluster,
+            SecureRandom random) {
+        return new GrpcServices(gates.of(Protocol.NACOS), tenants, parts, () -> cluster.state().caughtUp(), random);
+    }
+
+    @Bean
+    Ticker nacosIsolationTicker(GrpcServices grpc, ClusterView cluster) {
+        Isolation isolation = new Isolation(() -> cluster.state().isReady(), grpc::resetAll);
+        return new Ticker("nacos-isolation-ticker", isolation::tick, Duration.ofSeconds(1));
+    }
+
+    @Bean
+    Routes nacosRoutes(Gates gates, Tenants tenants, List<Calls> parts, GrpcServices grpc) {
         Gate gate = gates.of(Protocol.NACOS);
-        GrpcServices grpc = new GrpcServices(gate, tenants, parts, () -> cluster.state().caughtUp(), random);
         return new Routes(Protocol.NACOS, grpc.definitions(), Map.of(OpenApi.ROOT, new OpenApi(gate, tenants, parts)));
     }
 

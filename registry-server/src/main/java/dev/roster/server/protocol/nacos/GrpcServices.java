@@ -105,6 +105,11 @@ public final class GrpcServices {
                         .addMethod(STREAM, (call, _) -> new StreamListener(call)).build());
     }
 
+    /** Ends all connections, so that their clients go to another member. May be called by any thread. */
+    public void resetAll() {
+        clients.values().forEach(ClientConnection::reset);
+    }
+
     private static MethodDescriptor<byte[], byte[]> method(String name, MethodType type) {
         return MethodDescriptor.newBuilder(BYTES, BYTES).setType(type).setFullMethodName(name).build();
     }
