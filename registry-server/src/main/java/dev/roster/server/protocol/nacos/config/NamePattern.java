@@ -3,6 +3,7 @@ package dev.roster.server.protocol.nacos.config;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.protocol.nacos.Fields;
+import dev.roster.server.registry.Wildcard;
 
 /** Names of a tenant, where {@code *} stands for any text in group and data id. */
 record NamePattern(String tenant, String group, String dataId) {
@@ -32,23 +33,6 @@ record NamePattern(String tenant, String group, String dataId) {
     }
 
     boolean matches(NacosName name) {
-        return matches(group, name.group()) && matches(dataId, name.dataId());
-    }
-
-    /** Takes each part where it first occurs, so no pattern makes it go back. */
-    private static boolean matches(String pattern, String text) {
-        String[] parts = pattern.split("\\*", -1);
-        if (parts.length == 1 || !text.startsWith(parts[0])) {
-            return pattern.equals(text);
-        }
-        int at = parts[0].length();
-        for (int i = 1; i < parts.length - 1; i++) {
-            int found = text.indexOf(parts[i], at);
-            if (found < 0) {
-                return false;
-            }
-            at = found + parts[i].length();
-        }
-        return text.substring(at).endsWith(parts[parts.length - 1]);
+        return new Wildcard(group).matches(name.group()) && new Wildcard(dataId).matches(name.dataId());
     }
 }
