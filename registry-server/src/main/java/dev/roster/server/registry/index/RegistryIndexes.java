@@ -18,7 +18,7 @@ public final class RegistryIndexes {
         this.meters = meters;
     }
 
-    /** Returns the index of a namespace. It is kept for ever, so the name must come from the settings and not from a caller. */
+    /** Returns the index of a namespace. It is kept for ever, so whoever takes names from callers must bound their number. */
     public RegistryIndex of(NamespaceName namespace) {
         return indexes.computeIfAbsent(namespace, _ -> {
             RegistryIndex index = factory.apply(namespace);
