@@ -47,14 +47,19 @@ public record NacosName(String group, String dataId) {
         check("dataId", dataId, MAX_DATA_ID_CHARACTERS);
     }
 
+    /** Returns a name, or nothing if no configuration can have it. */
+    public static Optional<NacosName> ifValid(String group, String dataId) {
+        return fits(group, MAX_GROUP_CHARACTERS) && fits(dataId, MAX_DATA_ID_CHARACTERS)
+                ? Optional.of(new NacosName(group, dataId))
+                : Optional.empty();
+    }
+
     /** Returns the name that the labels of an item give it. One that does not lead back to the item counts for nothing. */
     public static Optional<NacosName> labeled(ItemName item, ItemDetails details) {
         Map<String, String> labels = details.labels();
         String group = labels.getOrDefault(GROUP, DEFAULT_GROUP);
         String dataId = labels.getOrDefault(DATA_ID, "") + labels.getOrDefault(DATA_ID_REST, "");
-        return fits(group, MAX_GROUP_CHARACTERS) && fits(dataId, MAX_DATA_ID_CHARACTERS)
-                ? Optional.of(new NacosName(group, dataId)).filter(name -> name.items().contains(item))
-                : Optional.empty();
+        return ifValid(group, dataId).filter(name -> name.items().contains(item));
     }
 
     /** Returns the same for a stored item, be it deleted or not. */

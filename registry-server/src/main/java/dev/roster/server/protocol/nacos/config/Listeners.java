@@ -67,7 +67,9 @@ final class Listeners {
         Map<NacosName, String> known = new LinkedHashMap<>();
         for (Fields context : request.fields().objects(CONTEXTS)) {
             Configs.requireTenant(request, context.text("tenant"));
-            known.put(Configs.name(context), context.text("md5"));
+            // A client sends all its listeners together: refusing an impossible name would silence the others.
+            NacosName.ifValid(Configs.group(context, NacosName.DEFAULT_GROUP), context.text("dataId"))
+                    .ifPresent(name -> known.put(name, context.text("md5")));
         }
         List<Listened> named = known.keySet().stream().map(name -> new Listened(request.tenant(), name)).toList();
         if (!request.fields().flag("listen", true)) {

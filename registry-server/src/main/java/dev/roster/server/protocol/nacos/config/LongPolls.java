@@ -42,7 +42,7 @@ final class LongPolls {
     private final ItemSignals signals;
     private final Executor readers;
 
-    private record Entry(NacosName name, String md5, String tenant) {
+    private record Entry(String dataId, String group, String md5, String tenant) {
 
         static Entry parse(String text) {
             String[] words = text.split(END_OF_WORD, 5);
@@ -50,7 +50,7 @@ final class LongPolls {
                 throw new InvalidArgumentException(FIELD, null,
                         "entries of the form dataId%02group%02md5[%02tenant]%01");
             }
-            return new Entry(new NacosName(words[1], words[0]), words[2], words.length == 4 ? words[3] : "");
+            return new Entry(words[0], words[1], words[2], words.length == 4 ? words[3] : "");
         }
     }
 
@@ -118,7 +118,7 @@ final class LongPolls {
         Map<NacosName, String> known = new LinkedHashMap<>();
         Stream.of(text.split(END_OF_ENTRY, -1)).filter(line -> !line.isBlank()).map(Entry::parse).forEach(entry -> {
             Configs.requireTenant(request, entry.tenant);
-            known.put(entry.name, entry.md5);
+            NacosName.ifValid(entry.group, entry.dataId).ifPresent(name -> known.put(name, entry.md5));
         });
         return known;
     }

@@ -93,6 +93,15 @@ class ConfigEndpointsTest extends ServerTest {
     }
 
     @Test
+    void anImpossibleNameDoesNotSpoilALongPoll() {
+        publish("a: 1", "");
+        String rest = "%02G%02%02" + tenant + "%01";
+
+        assertThat(send(request("POST", V1 + "/listener", "Listening-Configs=a:*" + rest + "app.yaml" + rest)).body())
+                .startsWith("app.yaml%02");
+    }
+
+    @Test
     void aGrayReleaseReachesThoseItNames() {
         publish("a: 1", "");
         CompletableFuture<String> waiting = pollAside(NacosItems.md5("a: 1"));

@@ -33,6 +33,15 @@ class ListenersTest extends ServerTest {
     }
 
     @Test
+    void anImpossibleNameDoesNotSilenceOtherListeners() throws InterruptedException {
+        listen(true, "{'tenant': 'nacos-odd', 'dataId': 'a:*'}, {'tenant': 'nacos-odd', 'dataId': 'b'}");
+
+        publish("nacos-odd", "b");
+
+        assertThat(client.awaitPush(_ -> true).path("dataId").asString()).isEqualTo("b");
+    }
+
+    @Test
     void aRequestListensInOneTenant() throws InterruptedException {
         JsonNode refusal = listen(true, "{'tenant': 'one', 'dataId': 'a'}, {'tenant': 'other', 'dataId': 'a'}");
 
