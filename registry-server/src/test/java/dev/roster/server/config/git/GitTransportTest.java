@@ -133,6 +133,22 @@ class GitTransportTest extends GitFixture {
     }
 
     @Test
+    void boundsTheListOfRefsAtItsFullSize() throws Exception {
+        String commit = host.commit(FILES);
+        IntStream.range(0, 100).forEach(i -> host.force("main-" + i, commit));
+        host.compressAnswers();
+        Member small = new Member(new RemoteRules(OWN_URLS, RULES.addresses(), List::of, PATIENCE, 3000));
+
+        set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+        assertThat(small.fetch().reason()).contains("roster.git.max-size");
+        assertThat(member.fetch()).isNull();
+
+        set(settings(host.startSsh(), "", Edits.REFUSE, host.knownHost()), KEPT);
+        host.addDeployKey(standing().source().publicKey());
+        assertThat(small.fetch().reason()).contains("roster.git.max-size");
+    }
+
+    @Test
     void boundsSizeAndTime() {
         set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
         Member small = new Member(new RemoteRules(OWN_URLS, RULES.addresses(), List::of, PATIENCE, 2000));

@@ -1,6 +1,5 @@
 package dev.roster.server.config.git.jgit;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -11,7 +10,7 @@ import org.eclipse.jgit.storage.file.FileBasedConfig;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.PackParser;
 
-/** A bare repository that takes no pack and no object beyond a size. JGit has settings for that only where it is the server. */
+/** A bare repository that takes no object beyond a size. JGit has settings for that only where it is the server. */
 final class BoundedClone extends FileRepository {
     private final long maxBytes;
 
@@ -45,26 +44,9 @@ final class BoundedClone extends FileRepository {
 
             @Override
             public PackParser newPackParser(InputStream pack) throws IOException {
-                PackParser parser = inserter.newPackParser(bounded(pack));
+                PackParser parser = inserter.newPackParser(pack);
                 parser.setMaxObjectSizeLimit(maxBytes);
                 return parser;
-            }
-        };
-    }
-
-    /** The parser reads by blocks only. */
-    private InputStream bounded(InputStream pack) {
-        return new FilterInputStream(pack) {
-            private long total;
-
-            @Override
-            public int read(byte[] block, int offset, int length) throws IOException {
-                int count = super.read(block, offset, length);
-                total += count;
-                if (total > maxBytes) {
-                    throw new IOException("the commit has more than the " + maxBytes + " bytes of roster.git.max-size");
-                }
-                return count;
             }
         };
     }

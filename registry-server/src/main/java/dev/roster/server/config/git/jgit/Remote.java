@@ -86,7 +86,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
 
     private <T> T byHttp(Repository clone, URIish uri, Conversation<T> conversation) throws IOException {
         try (TransportHttp transport = (TransportHttp) Transport.open(clone, uri)) {
-            transport.setHttpConnectionFactory(new SmartConnections(rules.trust().get()));
+            transport.setHttpConnectionFactory(new SmartConnections(rules.trust().get(), new Intake(rules.maxBytes())));
             transport.setCredentialsProvider(new UsernamePasswordCredentialsProvider(
                     settings.username().isEmpty() ? "git" : settings.username(), credentials.password()));
             return conversation.over(transport);
@@ -102,7 +102,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
                 .setPreferredAuthentications("publickey").setDefaultKeysProvider(_ -> List.of(deployKey))
                 .setServerKeyDatabase((_, _) -> hostKeys).build(null);
                 SshTransport transport = (SshTransport) Transport.open(clone, uri)) {
-            transport.setSshSessionFactory(sessions);
+            transport.setSshSessionFactory(new Intake(rules.maxBytes()).bySsh(sessions));
             transport.setCredentialsProvider(null);
             return conversation.over(transport);
         } catch (IOException e) {
@@ -144,9 +144,11 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         private static final List<String> PATHS = List.of("/info/refs", "/git-upload-pack", "/git-receive-pack");
 
         private final List<TrustManager> trust;
+        private final Intake intake;
 
-        SmartConnections(List<TrustManager> trust) {
+        SmartConnections(List<TrustManager> trust, Intake intake) {
             this.trust = trust;
+            this.intake = intake;
         }
 
         @Override
@@ -154,7 +156,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
             if (PATHS.stream().noneMatch(url.getPath()::endsWith)) {
                 throw new IOException("the host does not speak Git's smart protocol at this URL");
             }
-            HttpConnection connection = super.create(url, proxy);
+            HttpConnection connection = intake.byHttp(url, proxy);
             if (!trust.isEmpty() && url.getProtocol().equals("https")) {
                 try {
                     connection.configure(null, trust.toArray(TrustManager[]::new), null);
