@@ -84,6 +84,11 @@ public abstract sealed class ConfigException extends RuntimeException {
         public GitUnavailableException(NamespaceName namespace, String why) {
             super("Nothing was changed in namespace " + namespace + ". " + why);
         }
+
+        /** Says why a read cannot be answered. */
+        public GitUnavailableException(String message) {
+            super(message);
+        }
     }
 
     /** A gray release of the item runs, so nothing else is changed of it until that has ended. */

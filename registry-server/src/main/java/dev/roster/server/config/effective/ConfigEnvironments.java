@@ -82,6 +82,8 @@ public final class ConfigEnvironments {
         SequencedMap<String, ConfigFiles> byLabel = new LinkedHashMap<>();
         for (String label : query.labels().reversed()) {
             Optional<NamespaceName> namespace = labels.find(view, label);
+            // No branch is known as a label until the home namespace has a commit.
+            ConfigFiles.requireFetched(view, namespace.orElse(labels.home()), caller);
             if (namespace.isEmpty()) {
                 return Optional.empty();
             }

@@ -2,6 +2,7 @@ package dev.roster.server.config.effective;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -68,6 +69,7 @@ final class ConfigFiles implements FileSearch.Tree {
         boolean isUnchanged(ReadView store) {
             ConfigView now = new ConfigView(store);
             return layout.equals(layoutOf(GitTree.find(store, namespace).orElse(null)))
+                    && GitTree.whyMissing(store, namespace).isEmpty()
                     && tried.entrySet().stream()
                             .allMatch(item -> now.currentSince(item.getKey()).orElse(0) == item.getValue());
         }
@@ -86,6 +88,15 @@ final class ConfigFiles implements FileSearch.Tree {
         this.git = GitTree.find(store, namespace).orElse(null);
         this.caller = caller;
         this.documents = documents;
+    }
+
+    /** Refuses a namespace that has nothing until its first commit: with an empty answer, applications would start on their defaults. */
+    static void requireFetched(ReadView store, NamespaceName namespace, Caller caller) {
+        GitTree.whyMissing(store, namespace).ifPresent(why -> {
+            caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
+            throw new GitUnavailableException("Namespace " + namespace + " follows Git and has no commit yet: " + why
+                    + ". See the status of its Git source");
+        });
     }
 
     /** Returns the documents that count for an application, the strongest first, with their secrets encrypted. */

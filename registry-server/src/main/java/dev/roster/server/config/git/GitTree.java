@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.store.ReadView;
@@ -30,6 +31,19 @@ public final class GitTree {
     /** Returns those of all namespaces that have a commit, by namespace. */
     public static List<GitTree> all(ReadView view) {
         return GitMark.following(view).stream().flatMap(namespace -> find(view, namespace).stream()).toList();
+    }
+
+    /** Returns why a namespace that follows a repository has neither a commit nor items; empty for any other. It names no URL or file. */
+    public static Optional<String> whyMissing(ReadView view, NamespaceName namespace) {
+        if (view.find(GitMark.of(namespace)).isEmpty() || view.find(GitKeys.applied(namespace)).isPresent()
+                || !new ConfigView(view).itemKeys(namespace, null, _ -> true, 1).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Fetch.find(view, namespace).map(Fetch::failure).map(failure -> switch (failure.cause()) {
+            case UNREACHABLE -> "the branch cannot be fetched";
+            case REFUSED -> "the commit was refused";
+            case UNCONFIRMED -> "the commit waits for an admin";
+        }).orElse("the first fetch has not ended"));
     }
 
     public NamespaceName namespace() {

@@ -1,8 +1,10 @@
 package dev.roster.server.config.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.effective.ConfigEnvironment;
 import dev.roster.server.config.effective.ConfigEnvironments;
@@ -52,6 +54,30 @@ class GitLabelsTest extends GitFixture {
 
         assertThat(push(Map.of("orders/application-dev.yml", "a: 2"))).isNull();
         assertThat(open("").orElseThrow().environment().state()).isNotEqualTo(before.state());
+    }
+
+    @Test
+    void refusesAnEmptyNamespaceUntilItsFirstCommit() {
+        Reading before = open("").orElseThrow();
+        assertThat(before.environment().sources()).isEmpty();
+
+        set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+        assertThat(before.basis().holdsFor(ADMIN)).isFalse();
+        assertThatThrownBy(() -> open("")).isInstanceOf(GitUnavailableException.class)
+                .hasMessageContaining("first fetch");
+        member.fetch();
+        assertThatThrownBy(() -> open("develop")).hasMessageContaining("cannot be fetched");
+
+        push(Map.of("orders.yml", "a: 1"));
+        assertThat(open("").orElseThrow().environment().sources()).hasSize(1);
+    }
+
+    @Test
+    void servesEarlierItemsUntilTheFirstCommit() {
+        edit("orders", 0, "a: 1");
+        set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+
+        assertThat(open("").orElseThrow().environment().sources()).hasSize(1);
     }
 
     private void followIn(String name, String branch, String folder) {
