@@ -15,19 +15,18 @@ record ConsulRegistry(ForeignServer server) implements ForeignRegistry {
     private static final Set<String> COPIED = Set.of("ID", "Service", "Tags", "Address", "Port", "Meta", "Weights");
 
     @Override
-    public List<Entry> read() throws Refused {
+    public Listing read() throws Refused {
         JsonNode services = server.get("/v1/catalog/services");
         if (!services.isObject()) {
             throw server.misunderstood();
         }
-        List<Entry> entries = new ArrayList<>();
+        List<JsonNode> instances = new ArrayList<>();
         for (String service : services.propertyNames()) {
             if (!service.equals("consul")) {
-                server.get("/v1/health/service/" + ForeignServer.segment(service))
-                        .forEach(found -> entry(found).ifPresent(entries::add));
+                server.get("/v1/health/service/" + ForeignServer.segment(service)).forEach(instances::add);
             }
         }
-        return entries;
+        return Listing.of(instances, ConsulRegistry::entry);
     }
 
     @Override

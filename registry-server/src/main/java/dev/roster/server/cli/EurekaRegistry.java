@@ -20,13 +20,15 @@ record EurekaRegistry(ForeignServer server) implements ForeignRegistry {
             "lastDirtyTimestamp", "overriddenStatus", "overriddenstatus");
 
     @Override
-    public List<Entry> read() throws Refused {
+    public Listing read() throws Refused {
         JsonNode applications = server.get("/apps/").path("applications").path("application");
         if (!applications.isArray()) {
             throw server.misunderstood();
         }
-        return applications.valueStream().flatMap(application -> application.path("instance").valueStream())
-                .flatMap(instance -> entry(instance).stream()).toList();
+        List<JsonNode> instances = applications.valueStream()
+                .flatMap(application -> application.path("instance").valueStream())
+                .toList();
+        return Listing.of(instances, EurekaRegistry::entry);
     }
 
     @Override
@@ -44,7 +46,7 @@ record EurekaRegistry(ForeignServer server) implements ForeignRegistry {
     @Override
     public void renewCopies() throws Refused {
         Refused failure = null;
-        for (Entry copy : read().stream().filter(Entry::isCopy).toList()) {
+        for (Entry copy : read().entries().stream().filter(Entry::isCopy).toList()) {
             try {
                 server.ifPresent("PUT", path(copy));
             } catch (Refused e) {

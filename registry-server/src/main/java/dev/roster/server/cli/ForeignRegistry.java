@@ -2,7 +2,9 @@ package dev.roster.server.cli;
 
 import dev.roster.server.cli.OperatorCommand.Refused;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,8 +21,7 @@ interface ForeignRegistry {
     /** Name of the metadata in which a copy has the digest of what was copied. */
     String MARK = "roster-copy";
 
-    /** Returns the copies, and those of the other instances that may be called. */
-    List<Entry> read() throws Refused;
+    Listing read() throws Refused;
 
     void register(Entry copy) throws Refused;
 
@@ -28,6 +29,19 @@ interface ForeignRegistry {
 
     /** Sends heartbeats for all copies, if they need any. */
     default void renewCopies() throws Refused {}
+
+    /**
+     * What a server shows.
+     *
+     * @param entries the copies, and those of the other instances that may be called
+     * @param isBlank whether it shows no instance at all, not even one that is down
+     */
+    record Listing(List<Entry> entries, boolean isBlank) {
+
+        static Listing of(List<JsonNode> instances, Function<JsonNode, Optional<Entry>> entry) {
+            return new Listing(instances.stream().map(entry).flatMap(Optional::stream).toList(), instances.isEmpty());
+        }
+    }
 
     /**
      * An instance.

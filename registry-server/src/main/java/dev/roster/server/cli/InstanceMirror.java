@@ -1,10 +1,12 @@
 package dev.roster.server.cli;
 
 import dev.roster.server.cli.ForeignRegistry.Entry;
+import dev.roster.server.cli.ForeignRegistry.Listing;
 import dev.roster.server.cli.OperatorCommand.Refused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +22,11 @@ record InstanceMirror(@Nullable ForeignRegistry source, ForeignRegistry target, 
     /** Removals come last, so that a service whose instances were replaced is never empty. */
     @Override
     public List<Step> plan() throws Refused {
-        Map<String, Entry> wanted = byName(source == null ? List.of() : source.read(), false);
-        List<Entry> present = target.read();
-        wanted.keySet().removeAll(byName(present, false).keySet());
+        Listing shown = source == null ? new Listing(List.of(), false) : source.read();
+        Map<String, Entry> wanted = byName(shown.entries(), false);
+        List<Entry> present = target.read().entries();
+        Set<String> moved = byName(present, false).keySet();
+        wanted.keySet().removeAll(moved);
         Map<String, Entry> copies = byName(present, true);
         List<Step> steps = new ArrayList<>();
         wanted.forEach((name, instance) -> {
@@ -32,6 +36,11 @@ record InstanceMirror(@Nullable ForeignRegistry source, ForeignRegistry target, 
                         () -> target.register(instance)));
             }
         });
+        // Without the right to read them, Consul says that there are none. So does a Eureka that has just started.
+        if (shown.isBlank() && copies.keySet().retainAll(moved)) {
+            steps.add(new Step("keep the copies at " + place + ": the other server shows no instances at all. "
+                    + "Check the rights of its token; if it is really empty, run with --remove", null));
+        }
         copies.forEach(
                 (name, copy) -> steps.add(new Step("remove " + name + " at " + place, () -> target.remove(copy))));
         return steps;

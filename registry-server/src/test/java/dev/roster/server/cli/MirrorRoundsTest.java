@@ -31,6 +31,7 @@ class MirrorRoundsTest {
         rounds.next();
         assertThat(roster.entries).containsExactly(orders(false));
         roster.entries.clear();
+        roster.hasOneDown = true;
         rounds.next();
 
         assertThat(told).containsExactly("add orders at Roster", "remove orders at Roster", "add orders at old",
@@ -52,6 +53,21 @@ class MirrorRoundsTest {
         assertThat(told).containsExactly("add orders at Roster", "failed to compare: away");
     }
 
+    @Test
+    void keepsCopiesWhileTheirServerShowsNothingUntilToldToRemoveThem() throws Refused {
+        old.entries.add(orders(false));
+        rounds.first(false);
+        old.entries.clear();
+        rounds.next();
+        rounds.next();
+
+        assertThat(roster.entries).containsExactly(orders(true));
+        assertThat(told).hasSize(2).last().asString().contains("shows no instances", "--remove");
+
+        new MirrorRounds(List.of(new InstanceMirror(null, roster, "Roster")), told::add, nanos::get).first(false);
+        assertThat(roster.entries).isEmpty();
+    }
+
     private static Entry orders(boolean isCopy) {
         return new Entry("orders", isCopy, "digest", JsonMapper.shared().createObjectNode());
     }
@@ -59,14 +75,15 @@ class MirrorRoundsTest {
     private static final class Registry implements ForeignRegistry {
         final List<Entry> entries = new ArrayList<>();
         boolean away;
+        boolean hasOneDown;
         int renewals;
 
         @Override
-        public List<Entry> read() throws Refused {
+        public Listing read() throws Refused {
             if (away) {
                 throw new Refused("away");
             }
-            return List.copyOf(entries);
+            return new Listing(List.copyOf(entries), entries.isEmpty() && !hasOneDown);
         }
 
         @Override
