@@ -71,6 +71,12 @@ public final class Queries {
         return new Query(request, request.isConsistent(), read, changeAfter).begin();
     }
 
+    /** Does as {@link #answer}, but never asks the leader. */
+    public CompletableFuture<Reply> answerLocally(Request request, Supplier<Reading> read,
+            LongFunction<CompletableFuture<?>> changeAfter) {
+        return new Query(request, false, read, changeAfter).begin();
+    }
+
     /** Does as {@link #answer}, but shows all that was acknowledged to anybody, unless the client says {@code stale}. */
     public CompletableFuture<Reply> answerFresh(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -83,14 +84,20 @@ final class Lookups {
     private CompletableFuture<Reply> answer(Caller caller, Request request, Lookup lookup) {
         // Emptied for the wait, during which it would keep an old registry in memory.
         AtomicReference<@Nullable Found> last = new AtomicReference<>();
-        return queries.answer(request, () -> {
+        Supplier<Reading> read = () -> {
             Found found = lookup.find(caller, request, RegistryIndex.await(index.current(caller)));
             last.set(found);
             Reading reading = found.reading();
             return found.costly() || request.has("filter")
                     ? new Reading(reading.index(), reading.hash(), () -> inTurn(reading.reply()))
                     : reading;
-        }, _ -> Objects.requireNonNull(last.getAndSet(null)).change().apply(index));
+        };
+        LongFunction<CompletableFuture<?>> change = _ -> Objects.requireNonNull(last.getAndSet(null)).change()
+                .apply(index);
+        // A stranger's answer is empty however fresh it is.
+        return caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.SERVICES)
+                ? queries.answer(request, read, change)
+                : queries.answerLocally(request, read, change);
     }
 
     private Reply inTurn(Supplier<Reply> reply) {
