@@ -45,6 +45,7 @@ final class IndexFollower {
     private final AtomicReference<CompletableFuture<IndexState>> nextRound = new AtomicReference<>(
             new CompletableFuture<>());
     private volatile @Nullable IndexState published;
+    private volatile boolean retired;
 
     /** For the running round alone. */
     private @Nullable Reading reading;
@@ -89,6 +90,19 @@ final class IndexFollower {
         }
     }
 
+    /** From now on it follows the store only while somebody waits, so that the store does not keep it in the heap. */
+    void retire() {
+        retired = true;
+        wake();
+    }
+
+    /** To be called after a waiter was added. */
+    void follow() {
+        if (retired) {
+            wake();
+        }
+    }
+
     private void submit() {
         try {
             executor.execute(this::run);
@@ -116,6 +130,9 @@ final class IndexFollower {
             forget();
             round.completeExceptionally(e);
         } finally {
+            if (retired && waiters.count() == 0) {
+                forget();
+            }
             if (requests.addAndGet(-served) > 0) {
                 submit();
             }

@@ -12,7 +12,10 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,6 +31,8 @@ public final class RegistryIndex {
     /** Most revisions that a reader looks through by itself, to find that none concerns the registry. */
     private static final long MAX_REVISIONS_CHECKED = 64;
 
+    private static final Duration MAX_IDLE = Duration.ofMinutes(5);
+
     private final Store store;
     private final NamespaceName namespace;
     private final KeyRange range;
@@ -35,6 +40,7 @@ public final class RegistryIndex {
     private final LongSupplier nanoTime;
     private final Waiters waiters;
     private final IndexFollower follower;
+    private volatile long usedAt;
 
     /** Makes an index that does all its work by one executor. */
     public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
@@ -106,7 +112,23 @@ public final class RegistryIndex {
         return change(Waiters.CATALOG, seen);
     }
 
+    void markUsed() {
+        usedAt = nanoTime.getAsLong();
+    }
+
+    boolean isIdle() {
+        return nanoTime.getAsLong() - usedAt > MAX_IDLE.toNanos();
+    }
+
+    /** Lets go of the store. Whoever still has the index gets right answers, at the cost of a new build. */
+    void retire() {
+        follower.retire();
+    }
+
     void refresh() {
+        if (waiters.count() > 0) {
+            markUsed();
+        }
         follower.wake();
     }
 
@@ -115,15 +137,17 @@ public final class RegistryIndex {
         return state == null ? 0 : state.bytes();
     }
 
-    void measure(MeterRegistry meters) {
-        Gauge.builder("roster.registry.index.size", this, RegistryIndex::bytes).baseUnit("bytes")
+    List<Meter> measure(MeterRegistry meters) {
+        Meter size = Gauge.builder("roster.registry.index.size", this, RegistryIndex::bytes).baseUnit("bytes")
                 .tag("namespace", namespace.value()).description("Estimated heap of the index of the registry")
                 .register(meters);
-        Gauge.builder("roster.registry.index.waiters", waiters, Waiters::count).tag("namespace", namespace.value())
+        Meter waiting = Gauge.builder("roster.registry.index.waiters", waiters, Waiters::count)
+                .tag("namespace", namespace.value())
                 .description("Calls by foreign protocols that wait for a change of the registry").register(meters);
-        FunctionCounter.builder("roster.registry.index.builds", follower, IndexFollower::builds)
+        Meter builds = FunctionCounter.builder("roster.registry.index.builds", follower, IndexFollower::builds)
                 .tag("namespace", namespace.value())
                 .description("How often the index of the registry was built from the store").register(meters);
+        return List.of(size, waiting, builds);
     }
 
     private boolean isCurrent(IndexState state) {
@@ -140,6 +164,8 @@ public final class RegistryIndex {
     private CompletableFuture<Void> change(String topic, RegistrySnapshot seen) {
         // Added before the state is read: a round that publishes later finds the waiter.
         Waiter waiter = waiters.add(topic, seen.revision());
+        markUsed();
+        follower.follow();
         waiters.wake(waiter, Objects.requireNonNull(follower.published()));
         return waiter.woken();
     }

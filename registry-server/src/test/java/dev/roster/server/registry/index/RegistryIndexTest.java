@@ -59,6 +59,34 @@ class RegistryIndexTest {
             () -> caughtUp, tasks::add, () -> nanos);
 
     @Test
+    void isDroppedOnceNobodyWaitsAndStillServesWhoHasIt() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        RegistryIndexes indexes = new RegistryIndexes(_ -> index, meters);
+        CompletableFuture<Void> waiting = indexes.borrow(NamespaceName.DEFAULT).anyChange(read());
+        refreshAnHourLater(indexes);
+        assertThat(indexes.namespaces()).hasSize(1);
+
+        waiting.cancel(false);
+        refreshAnHourLater(indexes);
+        assertThat(indexes.namespaces()).isEmpty();
+        assertThat(meters.getMeters()).isEmpty();
+
+        CompletableFuture<Void> late = index.anyChange(read());
+        register("orders", "a");
+        refreshAnHourLater(indexes);
+        assertThat(late).isCompleted();
+    }
+
+    @Test
+    void isKeptForAProtocolWithOneNamespace() {
+        RegistryIndexes indexes = new RegistryIndexes(_ -> index, new SimpleMeterRegistry());
+        indexes.of(NamespaceName.DEFAULT);
+        refreshAnHourLater(indexes);
+
+        assertThat(indexes.namespaces()).hasSize(1);
+    }
+
+    @Test
     void countsItsHeapThroughChangesAndANewBuild() {
         register("orders", "a");
         read();
@@ -330,6 +358,14 @@ class RegistryIndexTest {
 
     private void compact() {
         Outcome.await(local.store.compact(new Compact(new Revision(local.revision()))));
+    }
+
+    private void refreshAnHourLater(RegistryIndexes indexes) {
+        nanos += TimeUnit.HOURS.toNanos(1);
+        indexes.refresh();
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
     }
 
     private RegistrySnapshot read() {

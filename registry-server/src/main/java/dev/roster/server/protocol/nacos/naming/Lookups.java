@@ -21,14 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.io.SerializedString;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 /** Answers questions for services from the index of their tenant. Thread-safe; never blocks. */
 public final class Lookups {
-    /** An index is kept until the member stops. */
+    /** At a time: an idle index is dropped. */
     private static final int MAX_TENANTS = 1024;
 
     /** From so many on, only tenants that hold something get an index, so that made-up names keep no real one out. */
@@ -45,7 +44,6 @@ public final class Lookups {
 
     private final RegistryIndexes indexes;
     private final Namespaces namespaces;
-    private final Set<NamespaceName> indexed = ConcurrentHashMap.newKeySet();
 
     /** By identity: the index keeps the same object until the instance changes. */
     private final Cache<RegisteredInstance, SerializedString> written = Caffeine.newBuilder().weakKeys()
@@ -64,18 +62,18 @@ public final class Lookups {
 
     RegistryIndex index(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        Set<NamespaceName> indexed = indexes.namespaces();
         if (!indexed.contains(namespace)) {
             int count = indexed.size();
             if (count >= MAX_TENANTS
                     || (count >= MAX_TENANTS_FOR_EMPTY && !namespaces.list(caller).names().contains(namespace))) {
                 throw new ProblemException(ProblemReport.of(ProblemKind.OVERLOADED,
                         "This member has been asked for the services of " + count
-                                + " tenants since its start. It serves up to " + MAX_TENANTS
+                                + " tenants in the last minutes. It serves up to " + MAX_TENANTS
                                 + ", but no further empty ones"));
             }
-            indexed.add(namespace);
         }
-        return indexes.of(namespace);
+        return indexes.borrow(namespace);
     }
 
     CompletableFuture<RegistrySnapshot> current(Caller caller, Request request) {
