@@ -15,6 +15,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +58,19 @@ public final class AccessKeys {
         this.namespace = namespace;
     }
 
-    /** Returns the usable keys of an application, which may be none; empty if it needs no key. Waits for the store. */
-    public Optional<List<AccessKey>> find(String app) {
-        ConfigView config = new ConfigView(Outcome.await(store.linearizableView()));
-        return item(app).flatMap(config::findRelease).map(this::read);
+    /**
+     * Returns the key that a caller has; empty if this member's replica asks for none. Only for a key that fits there does it wait for
+     * the leader, to see that the key still holds.
+     *
+     * @param choice picks among the usable keys of the application, which may be none, or throws
+     */
+    public Optional<AccessKey> find(String app, Function<List<AccessKey>, AccessKey> choice) {
+        return usable(store.view(), app).map(choice)
+                .flatMap(_ -> usable(Outcome.await(store.linearizableView()), app)).map(choice);
+    }
+
+    private Optional<List<AccessKey>> usable(ReadView view, String app) {
+        return item(app).flatMap(new ConfigView(view)::findRelease).map(this::read);
     }
 
     boolean areNeeded(ReadView view, String app) {

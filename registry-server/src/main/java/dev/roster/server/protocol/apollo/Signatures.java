@@ -40,7 +40,7 @@ public final class Signatures {
 
     /** Returns the key that has signed, or refuses. Empty if the application needs none, so that clients can get theirs first. */
     Optional<AccessKey> verify(HttpExchange exchange, String app) {
-        return keys.find(app).map(all -> signer(exchange, app, all));
+        return keys.find(app, all -> signer(exchange, app, all));
     }
 
     private AccessKey signer(HttpExchange exchange, String app, List<AccessKey> all) {
