@@ -145,7 +145,8 @@ public abstract sealed class ConfigException extends RuntimeException {
 
         private final transient ItemKey item;
 
-        ItemContendedException(ItemKey item) {
+        /** Names one of the items. */
+        public ItemContendedException(ItemKey item) {
             super("item " + item + " is being changed by others at the same time");
             this.item = item;
         }

@@ -3,6 +3,7 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
@@ -28,6 +29,8 @@ import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.LargeTxn;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -36,7 +39,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,9 +193,9 @@ public final class ConfigImports {
                 long revision = view.revision().value();
                 requireNoConflict(plan, reports, revision);
                 if (plan.changes().isEmpty()) {
-                    throw new NothingToDoException(revision);
+                    throw new NothingToDoException(labelOnly(view, to, plan));
                 }
-                return new ChangePlan(caller.name(), plan.changes(), List.of(NamespaceRules.unchanged(view, to)),
+                return new ChangePlan(caller.name(), plan.changes(), conditions(view, to, plan),
                         _ -> plan.further(view, reports.reading().source() == ImportSource.ROSTER),
                         ChangePlan.Size.PARTS);
             }, (compares, operations) -> large.commit(compares, operations,
@@ -202,6 +207,24 @@ public final class ConfigImports {
         imports.increment();
         items.increment(made.size());
         return reports.of(plans.getLast(), made, made.getFirst().release().entry().revision());
+    }
+
+    /** Carries out a plan that changes no document. Returns the revision that shows its labels. */
+    private long labelOnly(ReadView view, NamespaceName to, ImportPlan plan) {
+        Set<ItemKey> unlabeled = plan.missingLabels(view).keySet();
+        if (unlabeled.isEmpty()) {
+            return view.revision().value();
+        }
+        TxnResult result = large.commit(conditions(view, to, plan), plan.further(view, false), (_, _) -> {});
+        if (!result.succeeded()) {
+            throw new ItemContendedException(unlabeled.iterator().next());
+        }
+        return result.revision().value();
+    }
+
+    private static List<Compare> conditions(ReadView view, NamespaceName to, ImportPlan plan) {
+        return Stream.concat(Stream.of(NamespaceRules.unchanged(view, to)),
+                plan.missingLabels(view).keySet().stream().map(item -> ItemNotes.unchanged(view, item))).toList();
     }
 
     /**
@@ -238,7 +261,7 @@ public final class ConfigImports {
         }
     }
 
-    /** Ends a commit that has nothing to do; never leaves this class. */
+    /** Ends a commit that has no document to change; never leaves this class. */
     private static final class NothingToDoException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -23,7 +23,9 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +138,23 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                 operations.add(ItemNotes.put(view, step.key, kept.with(step.candidate.details())));
             }
         }
+        missingLabels(view).forEach((item, details) -> operations.add(ItemNotes.put(view, item, details)));
         return operations;
+    }
+
+    /** Returns new details for the unchanged items that lack labels by which Apollo's clients find them. What is there wins. */
+    Map<ItemKey, ItemDetails> missingLabels(ReadView view) {
+        Map<ItemKey, ItemDetails> completed = new LinkedHashMap<>();
+        for (Step step : steps) {
+            ItemDetails brought = step.candidate.details();
+            if (step.outcome == Outcome.UNCHANGED && brought.labels().containsKey(ApolloName.APP_LABEL)) {
+                ItemDetails present = ItemNotes.read(view, step.key);
+                if (!present.labels().keySet().containsAll(brought.labels().keySet())) {
+                    completed.put(step.key, brought.with(present));
+                }
+            }
+        }
+        return completed;
     }
 
     /**

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.ItemDetails;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloClient;
 import dev.roster.server.config.apollo.ApolloConfigs;
@@ -12,6 +15,14 @@ import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +67,23 @@ class ApolloNameTest extends ImportFixture {
         assertThat(read(new ApolloClient(ANONYMOUS, app, cluster, dataCenter, false), namespace)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"orders+east+application.properties", "new+default+application.properties"})
+    void aRepeatedImportAddsMissingLabelsAndKeepsThoseThatAreThere(String otherFile) {
+        ItemNotes notes = new ItemNotes(local.store);
+        ItemKey shared = release("shared").item();
+        notes.set(EDITOR, shared, 1, new ItemDetails(new TreeMap<>(Map.of("apollo/app", "mine")), null, null, 0));
+        Map<String, String> export = files("base+shared.appnamespace.metadata", "{\"isPublic\":true}",
+                "base+default+shared.properties", "a=public\nb=public", otherFile, "a=east");
+
+        long revision = bring(export).revision();
+
+        assertThat(notes.get(EDITOR, shared).labels()).containsEntry("apollo/public", "true")
+                .containsEntry("apollo/app", "mine");
+        assertThat(release("shared").entry().version()).isEqualTo(1);
+        assertThat(bring(export).revision()).isEqualTo(revision);
+    }
+
     @Test
     void aKeyAlsoGuardsItemsWithoutLabels() {
         publish(OTHER, "orders", DocumentFormat.PROPERTIES, "key={secret}one");
@@ -67,6 +95,22 @@ class ApolloNameTest extends ImportFixture {
                 .hasMessageContaining("set apollo.access-key.secret");
         assertThatThrownBy(() -> read(new ApolloClient(ANONYMOUS, "orders-south", "default", "", true), "application"))
                 .hasMessageContaining("access key of orders is needed");
+    }
+
+    @Test
+    void asksTheLeaderOnlyForAKeyThatFits() {
+        publish(OTHER, "orders", DocumentFormat.PROPERTIES, "key={secret}one");
+        Store cutOff = (Store) Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[]{Store.class},
+                (_, method, arguments) -> method.getName().equals("linearizableView")
+                        ? CompletableFuture.failedFuture(new StoreUnavailableException(Duration.ofSeconds(1)))
+                        : method.invoke(local.store, arguments));
+        AccessKeys keys = new AccessKeys(cutOff, vault, OTHER);
+
+        assertThat(keys.find("stock", List::getFirst)).isEmpty();
+        assertThatThrownBy(() -> keys.find("orders", _ -> {
+            throw new IllegalArgumentException("none fits");
+        })).hasMessage("none fits");
+        assertThatThrownBy(() -> keys.find("orders", List::getFirst)).isInstanceOf(StoreUnavailableException.class);
     }
 
     @Test
