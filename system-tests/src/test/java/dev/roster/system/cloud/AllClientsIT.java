@@ -10,6 +10,7 @@ import dev.roster.system.cloud.Application.Clients;
 import dev.roster.system.cloud.History.Counter;
 import dev.roster.system.cloud.History.Read;
 import dev.roster.system.cloud.Members.Edge;
+import dev.roster.system.zookeeper.HeldSessions;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -134,9 +135,12 @@ class AllClientsIT {
 
     @Test
     @Order(3)
-    void applicationsSurviveAKilledLeader() throws IOException, InterruptedException {
-        members.cluster().awaitLeader().kill();
-        members.cluster().awaitLeader();
+    void applicationsSurviveAKilledLeader() throws Exception {
+        try (HeldSessions sessions = new HeldSessions(members.cluster(), members.zooKeeperPorts())) {
+            members.cluster().awaitLeader().kill();
+            members.cluster().awaitLeader();
+            sessions.assertSurvived();
+        }
 
         assertAllFollowChanges();
         nacos.assertAllCallsWork();

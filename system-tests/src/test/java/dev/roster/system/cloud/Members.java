@@ -90,6 +90,10 @@ final class Members implements AutoCloseable {
         return ports.stream().map(ProtocolPorts::nacos).toList();
     }
 
+    List<Integer> zooKeeperPorts() {
+        return ports.stream().map(ProtocolPorts::zookeeper).toList();
+    }
+
     /** Asks one member once; empty if it does not answer or cannot serve now. */
     Optional<Answer> ask(int member, Edge edge, String method, String path, String body) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports(edge).get(member) + path))
