@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * The one Roster of a run that speaks Eureka, Config, Consul and DNS. Its security is on, and clients without credentials have the
+ * The one Roster of a run that speaks all protocols but etcd. Its security is on, and clients without credentials have the
  * role editor. Test classes use it at the same time, so each keeps to names of its own.
  */
 public record SharedRoster(RosterProcess process, ProtocolPorts ports) implements AutoCloseable {
