@@ -21,10 +21,13 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Meter.MeterProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -51,7 +54,7 @@ public final class DiscoveryMirror {
     private final DiscoveryRoots roots;
     private final ServiceCatalog catalog;
     private final Executor threads;
-    private final MeterRegistry meters;
+    private final MeterProvider<Counter> skipped;
 
     private final Map<InstanceKey, Announcement> copies = new HashMap<>();
     private final SequencedSet<Announcement> due = new LinkedHashSet<>();
@@ -69,7 +72,11 @@ public final class DiscoveryMirror {
         this.roots = roots;
         this.catalog = catalog;
         this.threads = threads;
-        this.meters = meters;
+        skipped = Counter.builder("roster.zookeeper.discovery.skipped")
+                .description("Times that a znode of Curator's discovery was not copied to the registry")
+                .withRegistry(meters);
+        // At 0 from the start, so that the first one is an increase.
+        List.of("invalid", "forbidden", "refused").forEach(cause -> skipped.withTag("cause", cause));
     }
 
     /** Does a round if this member leads, and waits for it. */
@@ -211,7 +218,7 @@ public final class DiscoveryMirror {
     }
 
     private void skip(Announcement znode, String cause, @Nullable String why) {
-        meters.counter("roster.zookeeper.discovery.skipped", "cause", cause).increment();
+        skipped.withTag("cause", cause).increment();
         log.debug("Znode {} is not mirrored: {}", znode.path(), why);
     }
 }
