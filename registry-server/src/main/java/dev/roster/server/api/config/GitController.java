@@ -9,11 +9,11 @@ import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.git.GitWebhooks;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
-import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.OpenToAll;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
@@ -21,9 +21,12 @@ import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -43,6 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}/git")
 final class GitController {
     private static final String SHA_256 = "sha256=";
+    private static final String FETCH = "config.fetch-git";
 
     private final GitSources sources;
     private final GitFetcher fetcher;
@@ -90,7 +94,7 @@ final class GitController {
 
     @PostMapping("/fetch")
     @RequiresRole(Role.EDITOR)
-    @Audited("config.fetch-git")
+    @Audited(FETCH)
     @Heavy
     ResponseEntity<GitStatus> fetch(Caller caller, @PathVariable String namespace,
             @RequestParam(required = false) @Nullable String confirm) {
@@ -102,8 +106,8 @@ final class GitController {
     @PostMapping(path = "/webhook", consumes = {MediaType.APPLICATION_JSON_VALUE,
             MediaType.APPLICATION_OCTET_STREAM_VALUE})
     @OpenToAll(because = "hosts of repositories prove their calls with the secret of the webhook")
-    @NotAudited(because = "it only asks for a fetch, and the commit that this publishes has an entry")
-    ResponseEntity<Void> webhook(@PathVariable String namespace,
+    @Audited(FETCH)
+    ResponseEntity<Void> webhook(HttpServletRequest request, @PathVariable String namespace,
             @RequestHeader(name = "X-Hub-Signature-256", required = false) @Nullable String github,
             @RequestHeader(name = "X-Gitea-Signature", required = false) @Nullable String gitea,
             @RequestHeader(name = "X-Hub-Signature", required = false) @Nullable String bitbucket,
@@ -112,10 +116,15 @@ final class GitController {
         // GitHub and Gitea send Bitbucket's header too, but with SHA-1.
         String signature = Stream.of(github, gitea, bitbucket).filter(Objects::nonNull).findFirst()
                 .map(header -> header.startsWith(SHA_256) ? header.substring(SHA_256.length()) : header).orElse(null);
-        if (!webhooks.receive(new NamespaceName(namespace), body, signature, gitlab)) {
+        NamespaceName where = new NamespaceName(namespace);
+        if (!webhooks.verify(where, body, signature, gitlab)) {
             throw new ProblemException(ProblemReport.of(ProblemKind.UNAUTHENTICATED,
                     "The call is not proven by the secret of the namespace's webhook. Give the same secret to Roster and to the repository's host"));
         }
+        // Only now is it known who calls.
+        Caller host = new Caller("(webhook)", Role.NONE, Caller.Means.NONE, request.getRemoteAddr(), null);
+        AuditContext.begin(host, FETCH, Map.of("namespace", namespace), MDC.get("requestId"));
+        webhooks.requestFetch(where);
         return ResponseEntity.noContent().build();
     }
 

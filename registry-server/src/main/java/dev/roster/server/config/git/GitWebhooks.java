@@ -36,22 +36,23 @@ public final class GitWebhooks {
     }
 
     /**
-     * Asks for a fetch if a call proves that it knows the secret.
+     * Tells whether a call proves that it knows the secret.
      *
      * @param signature HMAC-SHA256 of the body in hexadecimal, null if there is none
      * @param token the secret itself, null if there is none
      * @return false alike for a wrong proof and for a namespace without a webhook
      */
-    public boolean receive(NamespaceName namespace, byte[] body, @Nullable String signature, @Nullable String token) {
+    public boolean verify(NamespaceName namespace, byte[] body, @Nullable String signature, @Nullable String token) {
         boolean isProven = GitSource.find(store.view(), namespace).filter(GitSource::hasWebhook)
                 .map(source -> GitCredentials.open(vault, namespace, source).webhookSecret())
                 .filter(secret -> isEqual(token, secret) || isEqual(signature, sign(secret, body))).isPresent();
-        if (isProven) {
-            Outcome.await(
-                    store.commit(Txn.when(List.of(Compare.exists(GitMark.of(namespace))), Fetch.request(namespace))));
-        }
         metrics.countWebhook(isProven ? "taken" : "refused");
         return isProven;
+    }
+
+    /** Has the leader fetch, for a call that was {@linkplain #verify verified}. */
+    public void requestFetch(NamespaceName namespace) {
+        Outcome.await(store.commit(Txn.when(List.of(Compare.exists(GitMark.of(namespace))), Fetch.request(namespace))));
     }
 
     private static boolean isEqual(@Nullable String given, String expected) {

@@ -25,7 +25,8 @@ class GitApiTest extends ServerTest {
     private static final String SIGNATURE = "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17";
     private static final AtomicInteger COUNTER = new AtomicInteger();
 
-    private final String here = "/api/v1/namespaces/git-api-" + COUNTER.incrementAndGet();
+    private final String namespace = "git-api-" + COUNTER.incrementAndGet();
+    private final String here = "/api/v1/namespaces/" + namespace;
     private final GitHost host = new GitHost();
 
     @BeforeEach
@@ -94,6 +95,16 @@ class GitApiTest extends ServerTest {
         await("entries are sealed in the background").atMost(PATIENCE).untilAsserted(() -> assertThat(
                 send(withToken(get("/api/v1/audit?action=config.publish-commit"), adminToken())).body())
                 .contains(pushed));
+    }
+
+    @Test
+    void tellsTheAuditLogOfACallOfTheWebhook() {
+        assertThat(callWebhook("X-Gitlab-Token", SECRET)).isEqualTo(204);
+
+        await("entries are sealed in the background").atMost(PATIENCE).untilAsserted(() -> assertThat(
+                send(withToken(get("/api/v1/audit?action=config.fetch-git&namespace=" + namespace), adminToken()))
+                        .body())
+                .containsOnlyOnce("(webhook)").doesNotContain(SECRET));
     }
 
     private int callWebhook(String header, String proof) {

@@ -165,7 +165,7 @@ class GitFetcherTest extends GitFixture {
         host.commit(Map.of("orders.yml", "a: 1"));
         duringAnswer(PACK, () -> {
             host.commit(Map.of("orders.yml", "a: 2"));
-            new GitWebhooks(local.store, vault, metrics).receive(HERE, new byte[0], null, "sixteen characters");
+            new GitWebhooks(local.store, vault, metrics).requestFetch(HERE);
         });
         poller.round();
         assertThat(items()).isEmpty();
