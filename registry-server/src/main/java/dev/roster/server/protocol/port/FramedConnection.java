@@ -161,13 +161,17 @@ public final class FramedConnection {
             channel.config().setAutoRead(ready);
             if (closing || (ready && inputEnded)) {
                 closeIfAnswered();
-            } else if (!ready && pending == 0 && channel.isWritable()) {
+            } else if (!ready && pending == 0 && !waitsForClient()) {
                 awaitMemory();
             }
         }
 
         private boolean isReady() {
-            return !closing && pending < frames.window() && channel.isWritable() && connection.hasRoom();
+            return !closing && pending < frames.window() && !waitsForClient() && connection.hasRoom();
+        }
+
+        private boolean waitsForClient() {
+            return !channel.isWritable() && !handler.pacesItsAnswers();
         }
 
         private void awaitMemory() {

@@ -43,6 +43,14 @@ public record Frames(int lengthBytes, int maxBytes, Duration idle, Function<Fram
         /** Begins the work on a message, whose memory counts until the result completes. A failure closes the connection. */
         CompletableFuture<?> handle(byte[] message);
 
+        /**
+         * Tells whether it holds its answers back by itself while the client leaves earlier ones unread. Only then is it given messages
+         * meanwhile, which may be the signs of life of a session.
+         */
+        default boolean pacesItsAnswers() {
+            return false;
+        }
+
         /** Is shown the first length of a connection as text, if it is too large. An answer is sent as it is before the connection closes. */
         default Optional<CompletableFuture<String>> word(String word) {
             return Optional.empty();

@@ -95,6 +95,12 @@ final class Conversation implements Frames.Handler, Watcher.Listener {
         return new Words(edge, peer).answer(word);
     }
 
+    /** A client that is behind with its events hears the member all the time, so it would never notice that its pings go unread. */
+    @Override
+    public boolean pacesItsAnswers() {
+        return true;
+    }
+
     @Override
     public CompletableFuture<?> handle(byte[] message) {
         Input in = new Input(message);

@@ -89,6 +89,30 @@ class FramedPortTest {
         }
     }
 
+    @Test
+    void readsOnBehindABacklogForAHandlerThatPacesItsAnswers() throws IOException {
+        open(0, new Frames(4, 10, Duration.ofHours(1), client -> new Frames.Handler() {
+            @Override
+            public boolean pacesItsAnswers() {
+                return true;
+            }
+
+            @Override
+            public CompletableFuture<?> handle(byte[] message) {
+                while (client.isWritable()) {
+                    client.send(new byte[PortFixture.MIB]);
+                }
+                return CompletableFuture.completedFuture(begun.incrementAndGet());
+            }
+        }, null));
+        try (Socket socket = connect()) {
+            send(socket, "ping", 100);
+
+            PortFixture.await("all are read", () -> begun.get() == 100);
+            assertThat(memory()).isPositive();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"failing", "longer than a message may be"})
     void closesAfterAMessageThatCannotBeAnswered(String message) throws IOException {
@@ -155,8 +179,11 @@ class FramedPortTest {
     }
 
     private void open(int port, Duration idle) throws IOException {
-        Frames frames = new Frames(4, 10, idle, client -> message -> answer(message).thenAccept(client::send),
-                (_, message, reply) -> answer(message).thenAccept(reply));
+        open(port, new Frames(4, 10, idle, client -> message -> answer(message).thenAccept(client::send),
+                (_, message, reply) -> answer(message).thenAccept(reply)));
+    }
+
+    private void open(int port, Frames frames) throws IOException {
         ports.open(Protocol.DNS,
                 new Ports.Address(new InetSocketAddress(LOOPBACK, port), URI.create("dns://127.0.0.1:0")),
                 List.of(new Routes(Protocol.DNS, frames)));
