@@ -169,8 +169,11 @@ final class Client {
             if (asSuper) {
                 access.caller().require(Role.ADMIN, Place.of(edge.gate().namespace()));
             }
-            credentials = shown;
-            isSuper = asSuper;
+            // After a reconnect Java's client repeats its sign-ins in reverse order, which must come to the same.
+            if (asSuper || !isSuper) {
+                credentials = shown;
+                isSuper = asSuper;
+            }
             bePresent();
             return held == null ? begin(access.caller()).thenApply(_ -> Reply.EMPTY) : Reply.EMPTY.now();
         });

@@ -206,6 +206,19 @@ class ZooKeeperClientTest extends ClientFixture {
     }
 
     @Test
+    void staysSuperInEitherOrderOfItsSignIns() throws Exception {
+        zk.create("/closed", bytes("hidden"), Arrays.asList(new ACL(31, new Id("digest", "ann:x"))),
+                CreateMode.PERSISTENT);
+        ZooKeeper superFirst = signedIn("super", adminToken());
+
+        superFirst.addAuthInfo("roster", bytes(adminToken()));
+        zk.addAuthInfo("super", bytes(adminToken()));
+
+        assertThat(superFirst.getData("/closed", false, null)).isEqualTo(bytes("hidden"));
+        assertThat(zk.getData("/closed", false, null)).isEqualTo(bytes("hidden"));
+    }
+
+    @Test
     void putsNoTokenIntoAnAcl() throws Exception {
         ZooKeeper nameless = signedIn("digest", adminToken());
 
