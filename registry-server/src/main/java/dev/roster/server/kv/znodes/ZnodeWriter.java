@@ -12,6 +12,7 @@ import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StateFullException;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,6 +64,11 @@ final class ZnodeWriter {
                 session.detach();
             }
             result.completeExceptionally(reason);
+        }
+
+        void refuse(StateFullException reason) {
+            result.completeExceptionally(
+                    session == null ? reason : new ZnodeException(ZnodeException.Reason.QUOTA_EXCEEDED));
         }
     }
 
@@ -137,7 +143,13 @@ final class ZnodeWriter {
             fill();
             Draft draft = new Draft(layout, view, quota);
             List<Consumer<Revision>> answers = decide(draft);
-            TxnResult result = commit(draft, view);
+            TxnResult result;
+            try {
+                result = commit(draft, view);
+            } catch (StateFullException e) {
+                // Nothing was written, and those that wait behind may be the deletions that make room.
+                return answers.stream().map(_ -> batch.remove()).<Runnable>map(one -> () -> one.refuse(e)).toList();
+            }
             if (result.succeeded()) {
                 answers.forEach(_ -> batch.remove());
                 return answers.stream().<Runnable>map(answer -> () -> answer.accept(result.revision())).toList();

@@ -31,6 +31,7 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
+import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.state.LocalReplicator;
@@ -109,6 +110,21 @@ class ZnodesTest {
         write(new Change.Delete("/a", 0));
 
         assertThat(children("/")).containsExactly("zookeeper");
+    }
+
+    @Test
+    void keepsTheConnectionOfAWriteThatAFullStoreRefuses() {
+        watcher();
+        write(create("/a", Kind.PERSISTENT));
+        beforeCommits.add(() -> {
+            throw new StateFullException(1, Duration.ZERO);
+        });
+
+        assertRefused(Reason.QUOTA_EXCEEDED, () -> write(create("/b", Kind.PERSISTENT)));
+        write(new Change.Delete("/a", 0));
+
+        assertThat(children("/")).containsExactly("zookeeper");
+        assertThat(told).isEmpty();
     }
 
     @Test
