@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,7 +152,7 @@ public final class CheckKeeper implements AutoCloseable {
                 changes.add(() -> settle(instance.key()));
             }
             for (CheckState state : instance.checks()) {
-                if (isDead(state)) {
+                if (isDead(instance, state)) {
                     changes.add(() -> remove(instance, state));
                 } else if (isOverdue(instance, state, next)) {
                     changes.add(() -> expire(instance.key(), state.check()));
@@ -162,10 +163,12 @@ public final class CheckKeeper implements AutoCloseable {
         return changes;
     }
 
-    private boolean isDead(CheckState state) {
+    /** An instance that has just registered again is given its time anew: its check may not have been made since. */
+    private boolean isDead(RegisteredInstance instance, CheckState state) {
         Duration after = state.check().deregisterAfter();
+        Instant since = state.since().isAfter(instance.registeredAt()) ? state.since() : instance.registeredAt();
         return after != null && state.status() == CheckStatus.CRITICAL
-                && Duration.between(state.since(), clock.instant()).compareTo(after) >= 0;
+                && Duration.between(since, clock.instant()).compareTo(after) >= 0;
     }
 
     private boolean isOverdue(RegisteredInstance instance, CheckState state, Map<Subject, Deadline> next) {

@@ -118,6 +118,23 @@ class CheckKeeperTest {
     }
 
     @Test
+    void givesAnInstanceThatRegistersAgainItsTimeAnew() {
+        register("i1", CheckStatus.CRITICAL, Duration.ofMinutes(1));
+        tickUntilFollowed("i1");
+        pass(Duration.ofSeconds(55));
+
+        register("i1", CheckStatus.CRITICAL, Duration.ofMinutes(1));
+        pass(Duration.ofSeconds(59));
+        assertThat(catalog.findInstance(CALLER, key("i1"))).isPresent();
+
+        pass(Duration.ofSeconds(1));
+        await("the keeper's watch shows the new registration").untilAsserted(() -> {
+            keeper.tick();
+            assertThat(catalog.findInstance(CALLER, key("i1"))).isEmpty();
+        });
+    }
+
+    @Test
     void letsAnInstanceComeBackThatFlappedAndIsSteady() {
         register("i1", CheckStatus.PASSING, null);
         Check check = instance("i1").checks().getFirst().check();
