@@ -135,15 +135,22 @@ public final class ServiceCatalog {
         return merge(caller, instance, null, merge);
     }
 
+    /** Merges a registration, and never writes a persistent one that is as before. */
+    public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
+            Function<@Nullable RegisteredInstance, Registration> merge) {
+        return merge(caller, instance, displaced, _ -> false, merge);
+    }
+
     /**
      * Registers an instance as {@link #register} does, with a registration that depends on the one in force. A persistent one that is
      * as before is not written again.
      *
      * @param displaced an instance to remove in the same transaction, null for none
+     * @param isStale tells of an instance that is as before whether it needs a new time of registration all the same
      * @param merge given the instance, null if there is none. It is asked again if that has changed meanwhile, or this replica was behind
      */
     public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
-            Function<@Nullable RegisteredInstance, Registration> merge) {
+            Predicate<RegisteredInstance> isStale, Function<@Nullable RegisteredInstance, Registration> merge) {
         caller.require(Role.APPLICATION, instance.service().place());
         if (displaced != null) {
             caller.require(Role.APPLICATION, displaced.service().place());
@@ -153,7 +160,7 @@ public final class ServiceCatalog {
             RegisteredInstance present = new RegistryView(view).findInstance(instance).orElse(null);
             Registration registration = admit(merge.apply(present));
             if (present != null && removed == null && registration.isPersistent()
-                    && registration.equals(present.registration())) {
+                    && registration.equals(present.registration()) && !isStale.test(present)) {
                 return isPresent ? Optional.of(new Registered(present, true)) : Optional.empty();
             }
             Seen seen = look(view, instance, registration);

@@ -80,8 +80,9 @@ final class AgentWrites {
                     .with(DeclaredService.REGISTERED_BY, caller.name().equals(Caller.ANONYMOUS) ? null : caller.name());
             RegistrySnapshot seen = registrar.forChange(caller);
             registrar.register(caller, seen,
-                    service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(seen, service)),
-                    request.flag("replace-existing-checks"));
+                    service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service)),
+                    request.flag("replace-existing-checks"),
+                    present -> isCritical(present) || agents.isOvertaken(seen, caller, service.id(), present));
             troubles.noteUnsupported(caller, service.checks());
         } catch (RuntimeException e) {
             // Whatever the reason: Spring's client drops the answer and does not try again.
@@ -90,8 +91,15 @@ final class AgentWrites {
         }
     }
 
-    private static @Nullable String nodeMaintenance(RegistrySnapshot seen, DeclaredService service) {
+    /** The time until such a service is removed begins anew with its registration, as in Consul. */
+    private static boolean isCritical(RegisteredInstance instance) {
+        return instance.checks().stream().anyMatch(check -> check.status() == CheckStatus.CRITICAL);
+    }
+
+    /** A caller takes on only a maintenance that it may end. Or any application could take those of others out of service. */
+    private static @Nullable String nodeMaintenance(Caller caller, RegistrySnapshot seen, DeclaredService service) {
         return seen.onHost(service.declared().host()).stream()
+                .filter(other -> caller.may(Role.APPLICATION, other.key().service().place()))
                 .map(other -> ConsulTraits.details(other).get(DeclaredService.NODE_MAINTENANCE))
                 .filter(Objects::nonNull).findFirst().orElse(null);
     }

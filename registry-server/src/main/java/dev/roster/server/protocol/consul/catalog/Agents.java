@@ -45,7 +45,13 @@ final class Agents {
         return found.stream().max(BY_AGE);
     }
 
-    /** Returns the same for a change that must not hit another instance: it is refused unless all earlier ones are down. */
+    /** Tells whether the caller's agent has registered another service with the id since this one. */
+    boolean isOvertaken(RegistrySnapshot snapshot, Caller caller, String id, RegisteredInstance service) {
+        return candidates(snapshot, caller, DeclaredService.idAlias(id)).stream()
+                .anyMatch(other -> BY_AGE.compare(other, service) > 0);
+    }
+
+    /** Returns the {@link #latest} for a change that must not hit another instance: it is refused unless all earlier ones are down. */
     Optional<RegisteredInstance> only(RegistrySnapshot snapshot, Caller caller, String alias) {
         Optional<RegisteredInstance> latest = latest(snapshot, caller, alias);
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);

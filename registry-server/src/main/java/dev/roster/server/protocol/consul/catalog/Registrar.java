@@ -14,6 +14,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +72,17 @@ final class Registrar {
 
     /** Registers a service in place of the one with its node and id, even if that has another name. */
     void register(Caller caller, RegistrySnapshot seen, DeclaredService service, boolean replaceChecks) {
+        register(caller, seen, service, replaceChecks, _ -> false);
+    }
+
+    /** Does the same, and writes a service that is as before if it is stale. */
+    void register(Caller caller, RegistrySnapshot seen, DeclaredService service, boolean replaceChecks,
+            Predicate<RegisteredInstance> isStale) {
         InstanceKey key = service.key(namespace);
         RegisteredInstance renamed = seen.withAlias(ConsulTraits.PROTOCOL, DeclaredService.idAlias(service.id()))
                 .stream().filter(other -> other.key().id().equals(key.id()) && !other.key().equals(key)).findFirst()
                 .orElse(null);
-        var _ = catalog.merge(caller, key, renamed == null ? null : renamed.key(),
+        var _ = catalog.merge(caller, key, renamed == null ? null : renamed.key(), isStale,
                 present -> DeclaredService.of(present == null ? renamed : present)
                         .map(before -> service.after(before, replaceChecks)).orElse(service).registration());
     }

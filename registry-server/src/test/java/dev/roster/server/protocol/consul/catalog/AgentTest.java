@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.JsonNode;
 
 class AgentTest extends CatalogServerTest {
     private static final String INSTANCE = "namespaces/default/services/$/instances/$:127-0-0-1";
@@ -109,6 +110,40 @@ class AgentTest extends CatalogServerTest {
 
         succeeded(call(token, "PUT", "agent/maintenance?enable=false", ""));
         assertThat(answer("health/service/$?passing")).hasSize(2);
+    }
+
+    @Test
+    void aServiceTakesOnNoMaintenanceThatItsCallerCannotEnd() {
+        String token = tokenFor("$other", "{'role':'reader','kind':'services','name':'$'},");
+        register("'Name':'$','Address':'$.test'");
+        succeeded(call(tokenForOwnService(), "PUT", "agent/maintenance?enable=true", ""));
+
+        succeeded(call(token, "PUT", "agent/service/register", "{'Name':'$other','Address':'$.test'}"));
+
+        assertThat(answer("health/service/$?passing")).isEmpty();
+        assertThat(answer("health/service/$other?passing")).hasSize(1);
+    }
+
+    @Test
+    void aCriticalServiceIsRegisteredAnewThoughNothingHasChanged() {
+        register("'Name':'$','Check':{'TTL':'1h'}");
+        JsonNode first = api("GET", INSTANCE, "").required("registeredAt");
+
+        await("the clock goes on").atMost(PATIENCE).untilAsserted(() -> {
+            register("'Name':'$','Check':{'TTL':'1h'}");
+            assertThat(api("GET", INSTANCE, "").required("registeredAt")).isNotEqualTo(first);
+        });
+    }
+
+    @Test
+    void reportsGoToAServiceThatIsBackAtAnEarlierAddress() {
+        for (String host : List.of("first", "second", "first")) {
+            register("'Name':'$','Address':'" + host + ".test','Check':{'TTL':'1h','Status':'passing'}");
+        }
+
+        put("agent/check/fail/service:$", "");
+
+        assertThat(each("health/service/$?passing", "/Node/Node")).containsExactly("second.test");
     }
 
     @Test
@@ -221,9 +256,15 @@ class AgentTest extends CatalogServerTest {
     }
 
     private String tokenForOwnService() {
-        return api("POST", "tokens", """
+        return tokenFor("$", "");
+    }
+
+    private String tokenFor(String service, String otherGrants) {
+        return api("POST", "tokens",
+                """
                 {'description':'$','role':'application','ttl':'PT10M',
-                 'grants':[{'namespace':'default','grants':[{'role':'application','kind':'services','name':'$'}]}]}""")
+                 'grants':[{'namespace':'default','grants':[%s{'role':'application','kind':'services','name':'%s'}]}]}"""
+                        .formatted(otherGrants, service))
                 .required("secret").asString();
     }
 }
