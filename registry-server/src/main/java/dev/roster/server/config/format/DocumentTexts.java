@@ -46,12 +46,26 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             if (end < 0) {
                 break;
             }
+            start = skipPlaceholders(content, open, start, end);
             end += close.length();
             found.add(new DocumentText("", content.substring(start, end), start, end, lines.line(start),
                     lines.column(start)));
             start = content.indexOf(open, end);
         }
         return new DocumentTexts(found, true);
+    }
+
+    /** A mark behind a dollar is a placeholder if there is a later one that the end can belong to. */
+    private static int skipPlaceholders(String content, String open, int first, int end) {
+        int start = first;
+        while (content.startsWith("$", start - 1)) {
+            int next = content.indexOf(open, start + open.length(), end);
+            if (next < 0) {
+                break;
+            }
+            start = next;
+        }
+        return start;
     }
 
     /** Gathers what is wanted. */

@@ -16,7 +16,7 @@ public final class SecretText {
 
     static final String TOKEN_END = "{/cipher}";
 
-    private static final Pattern MARKS = Pattern.compile(MARK, Pattern.LITERAL);
+    private static final Pattern MARKS = Pattern.compile("(?<!\\$)" + Pattern.quote(MARK));
     private static final Pattern TOKENS = Pattern.compile("\\{cipher}rs1\\.[A-Za-z0-9_-]*");
 
     private SecretText() {}
@@ -29,6 +29,11 @@ public final class SecretText {
     /** Tells whether a text has an encrypted secret. */
     public static boolean hasToken(String text) {
         return text.contains(SecretToken.PREFIX);
+    }
+
+    /** Tells whether what looks like a mark is the placeholder <code>${secret}</code> of Spring or a shell. */
+    static boolean isPlaceholder(String text, int mark) {
+        return text.startsWith("$" + MARK, mark - 1);
     }
 
     /** Returns how many secrets a text has, encrypted or marked. */

@@ -167,7 +167,7 @@ public final class SecretVault {
                 }
                 boolean found = next < texts.size()
                         && (!texts.get(next).hasPlace() || texts.get(next).start() <= at);
-                if (!found) {
+                if (!found && !SecretText.isPlaceholder(content, at)) {
                     throw flaw(place, content, at, "found " + (sign.equals(SecretText.MARK)
                             ? SecretText.MARK
                             : "an encrypted secret") + " that is not at the beginning of a value");

@@ -120,6 +120,18 @@ class SecretVaultTest {
     }
 
     @Test
+    void takesNoPlaceholderForAMark() {
+        String both = seal(DocumentFormat.TEXT, "${secret} ${secret} {secret}hunter2{/secret} ${secret}");
+        String behindADollar = seal(DocumentFormat.TEXT, "${secret}hunter2{/secret}");
+
+        assertThat(seal(DocumentFormat.YAML, "key: ${secret}\n")).isEqualTo("key: ${secret}\n");
+        assertThat(vault.open(PLACE, DocumentFormat.TEXT, both)).isEqualTo("${secret} ${secret} hunter2 ${secret}");
+        assertThat(SecretText.count(both)).isOne();
+        assertThat(vault.open(PLACE, DocumentFormat.TEXT, behindADollar)).isEqualTo("$hunter2");
+        assertThat(both + behindADollar).doesNotContain("hunter2");
+    }
+
+    @Test
     void bindsASecretToNamespaceItemAndPath() {
         String sealed = seal(DocumentFormat.YAML, "a: \"{secret}hunter2\"\n");
 
