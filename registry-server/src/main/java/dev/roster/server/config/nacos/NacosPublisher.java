@@ -6,6 +6,7 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemDetails;
@@ -81,9 +82,9 @@ public final class NacosPublisher {
     }
 
     private static ChangePlan create(ReadView view, Caller caller, NamespaceName namespace, Edit edit) {
-        ItemKey item = vacancy(view, namespace, edit.name);
-        caller.require(Role.EDITOR, item.place());
         NacosType type = NacosType.find(edit.type, edit.name).orElse(NacosType.TEXT);
+        ItemKey item = vacancy(view, namespace, edit.name, type.format());
+        caller.require(Role.EDITOR, item.place());
         Publication publication = typedOrText(type, edit.content);
         return plan(view, caller, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
                 type.details(edit.name, publication.format(), edit.description));
@@ -122,10 +123,13 @@ public final class NacosPublisher {
     }
 
     /** A deleted item stays with its name, so that its history goes on and it can be brought back. */
-    private static ItemKey vacancy(ReadView view, NamespaceName namespace, NacosName name) {
+    private static ItemKey vacancy(ReadView view, NamespaceName namespace, NacosName name, DocumentFormat format) {
         ConfigView config = new ConfigView(view);
+        // In a repository, only YAML and properties get their extension back in the name of their file.
+        boolean needsExtension = format != DocumentFormat.YAML && format != DocumentFormat.PROPERTIES
+                && view.find(GitMark.of(namespace)).isPresent();
         List<ItemKey> absent = name.items(namespace).stream().filter(item -> config.currentSince(item).isEmpty())
-                .toList();
+                .filter(item -> !(needsExtension && name.isShortenedIn(item.name()))).toList();
         return absent.stream().filter(item -> NacosName.labeled(view, item).equals(Optional.of(name))).findFirst()
                 .or(() -> absent.stream().filter(item -> NacosName.labeled(view, item).isEmpty()).findFirst())
                 .orElseThrow(() -> new InvalidArgumentException("dataId", name.dataId(),

@@ -100,7 +100,7 @@ public record NacosName(String group, String dataId) {
     }
 
     /** Tells whether the name of one of its items leaves the extension out. */
-    boolean isShortenedIn(ItemName item) {
+    public boolean isShortenedIn(ItemName item) {
         return item.value().equals(stem()) && !stem().equals(whole());
     }
 

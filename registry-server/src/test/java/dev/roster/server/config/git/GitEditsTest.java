@@ -7,6 +7,7 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
+import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -17,6 +18,9 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.nacos.NacosPublisher;
+import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
@@ -50,6 +54,19 @@ class GitEditsTest extends GitFixture {
         }
         assertThatThrownBy(() -> new NamespaceRules(local.store).set(ADMIN, HERE, 0, REVIEW))
                 .isInstanceOf(FollowsGitException.class);
+    }
+
+    @Test
+    void givesWhatAClientOfNacosCreatesAFileOfItsName() {
+        follow(Edits.COMMIT, FILES);
+        NacosPublisher nacos = new NacosPublisher(member.releases,
+                new NacosItems(local.store, new ConfigSecrets(vault)));
+
+        Map.of("flags.json", "{}", "shop.yaml", "a: 1").forEach((id, content) -> nacos.publish(ADMIN, HERE,
+                new NacosPublisher.Edit(new NacosName(NacosName.DEFAULT_GROUP, id), content, "", "", "")));
+
+        assertThat(push(Map.of("stock.yml", "a: 2"))).isNull();
+        assertThat(items()).containsEntry("flags.json", "{}").containsEntry("shop", "a: 1");
     }
 
     @Test
