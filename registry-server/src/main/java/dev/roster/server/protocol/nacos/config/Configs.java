@@ -30,12 +30,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What gRPC and HTTP have in common: requests become reads and changes of items. Thread-safe. */
@@ -57,6 +61,9 @@ final class Configs {
 
     private static final int MAX_DIGESTS = 20_000;
 
+    /** So many that different names seldom wait for each other. */
+    private static final int TURNS = 1024;
+
     /** What a client puts before the labels of {@code nacos.app.conn.labels}. */
     private static final String OWN_LABEL = "app_";
 
@@ -67,6 +74,9 @@ final class Configs {
     private final Counter withheld;
     private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
             .build();
+
+    /** In Nacos the last writer wins, and clients do not try again. So those of one name take turns, and only members compete. */
+    private final List<Lock> turns = Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(TURNS).toList();
 
     private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
 
@@ -173,7 +183,13 @@ final class Configs {
         Fields fields = request.fields();
         Edit edit = new Edit(name(fields), fields.required("content"), additions.text("type"), additions.text("desc"),
                 fields.text("casMd5", request.header("casMd5")));
-        return inTurn(caller, () -> publisher.publish(caller, request.namespace(), edit));
+        Lock turn = turns.get(Math.floorMod(Objects.hash(request.namespace(), edit.name()), TURNS));
+        turn.lock();
+        try {
+            return inTurn(caller, () -> publisher.publish(caller, request.namespace(), edit));
+        } finally {
+            turn.unlock();
+        }
     }
 
     /** Removes, and waits for it. */

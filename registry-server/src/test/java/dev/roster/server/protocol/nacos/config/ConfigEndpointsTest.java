@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,16 @@ class ConfigEndpointsTest extends ServerTest {
         assertThat(refusal.statusCode()).isEqualTo(status);
         assertThat(refusal.body()).contains(word);
         assertThat(call("GET", V1, "").body()).isEqualTo("a: 1");
+    }
+
+    @Test
+    void manyWhoPublishOneNameAtOnceAllSucceed() {
+        List<CompletableFuture<String>> answers = IntStream.range(0, 60).mapToObj(
+                i -> CompletableFuture.supplyAsync(() -> publish("a: " + i, "").body(), Thread::startVirtualThread))
+                .toList();
+
+        assertThat(answers.stream().map(CompletableFuture::join)).containsOnly("true");
+        assertThat(at(send(withToken(get(item), token)), "/version")).isEqualTo("60");
     }
 
     @Test
