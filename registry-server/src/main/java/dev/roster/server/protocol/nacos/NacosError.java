@@ -27,6 +27,12 @@ public final class NacosError extends RuntimeException {
         this.code = code;
     }
 
+    /** Refuses a pattern too many, with the code for which clients call {@code onPatternOverLimit}. */
+    public static NacosError tooManyPatterns(int most) {
+        return new NacosError(ProblemKind.TOO_MANY_REQUESTS, 50_310,
+                "A connection may watch at most " + most + " patterns");
+    }
+
     /** Returns what a client of gRPC is told of any failure. */
     static ObjectNode response(Throwable failure, ProblemReport problem) {
         int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : status(problem);

@@ -2,7 +2,6 @@ package dev.roster.server.protocol.nacos.config;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.ItemSignals.Subscription;
@@ -11,6 +10,7 @@ import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.NacosError;
 import dev.roster.server.protocol.nacos.Push;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.security.Caller;
@@ -92,8 +92,7 @@ final class Listeners {
             return completedFuture(Json.object());
         }
         if (watches.size() >= MAX_PATTERNS && !watches.containsKey(pattern)) {
-            throw new InvalidArgumentException("groupKeyPattern", pattern.text(),
-                    "at most " + MAX_PATTERNS + " patterns for a connection");
+            throw NacosError.tooManyPatterns(MAX_PATTERNS);
         }
         admit(caller, request);
         FuzzyWatch watch = new FuzzyWatch(connection, pattern, request.fields(), readers);

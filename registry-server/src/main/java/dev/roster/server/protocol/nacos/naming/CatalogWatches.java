@@ -9,13 +9,11 @@ import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
+import dev.roster.server.protocol.nacos.NacosError;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.registry.Wildcard;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,8 +111,7 @@ public final class CatalogWatches implements Calls {
             return;
         }
         if (endings.byPattern.size() >= MAX_PATTERNS) {
-            throw new ProblemException(ProblemReport.of(ProblemKind.TOO_MANY_REQUESTS,
-                    "A connection may watch " + MAX_PATTERNS + " patterns"));
+            throw NacosError.tooManyPatterns(MAX_PATTERNS);
         }
         CatalogWatch watch = new CatalogWatch(connection, request.fields().text(FIELD), request.fields());
         Subscription subscription = new Subscription(lookups.index(caller, request.namespace()), caller, null, lane,

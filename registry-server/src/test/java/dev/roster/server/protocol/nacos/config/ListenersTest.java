@@ -66,7 +66,9 @@ class ListenersTest extends ServerTest {
             assertThat(watch("nacos-many>>*>>" + i, "").path("resultCode").asInt()).isEqualTo(200);
         }
 
-        assertThat(watch("nacos-many>>*>>more", "").path("message").asString()).contains("at most 20 patterns");
+        JsonNode refusal = watch("nacos-many>>*>>more", "");
+        assertThat(refusal.path("message").asString()).contains("at most 20 patterns");
+        assertThat(refusal.path("errorCode").asInt()).isEqualTo(50_310);
         assertThat(watch("no pattern", "").path("errorCode").asInt()).isEqualTo(400);
     }
 
