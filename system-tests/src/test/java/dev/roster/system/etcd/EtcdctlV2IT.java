@@ -78,7 +78,8 @@ class EtcdctlV2IT {
         assertThat(both.assertSame(t -> {
             String after = " --after-index " + index;
             Etcdctl once = t.start2("watch /watched/b" + after);
-            Etcdctl forever = t.start2("watch --forever --recursive /watched" + after);
+            // With options before the key, this etcdctl ignores those behind it.
+            Etcdctl forever = t.start2("watch --forever --recursive" + after + " /watched");
             // After an option, this etcdctl takes the last word for the key.
             Etcdctl executing = t.start2(
                     "exec-watch" + after + " -- sh -c 'env | grep ^ETCD_WATCH | sort' /watched/a");
