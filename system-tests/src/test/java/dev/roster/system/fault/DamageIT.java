@@ -107,7 +107,9 @@ class DamageIT {
 
     private static void awaitSnapshots(StoreGroup group) {
         for (StoreMember member : group.members()) {
+            // The member deletes files of its log while they are listed.
             await("a snapshot of " + member).atMost(SNAPSHOT_LIMIT)
+                    .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                     .until(() -> !FileDamage.files(member.data(), ".*\\.snapshot").isEmpty());
         }
     }
