@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * keeps ephemeral instances in memory, while Roster writes them to disk before it answers. Both write persistent ones.
  *
  * <p>Arguments: the directory of an unpacked Nacos 2, whose server is not on Maven Central; the {@code java} for it (this one); seconds
- * of warm-up for each server (25); rounds of a second (3); directory (a temporary one).
+ * of warm-up for each server (60); rounds of a second (5); directory (a temporary one).
  */
 public final class BesideNacos {
 
@@ -135,8 +135,8 @@ public final class BesideNacos {
                     "name the directory of an unpacked Nacos 2, which has target/nacos-server.jar");
         }
         Path java = args.length > 1 ? Path.of(args[1]) : Path.of(System.getProperty("java.home"), "bin", "java");
-        Duration warmUp = Duration.ofSeconds(args.length > 2 ? Long.parseLong(args[2]) : 25);
-        int rounds = args.length > 3 ? Integer.parseInt(args[3]) : 3;
+        Duration warmUp = Duration.ofSeconds(args.length > 2 ? Long.parseLong(args[2]) : 60);
+        int rounds = args.length > 3 ? Integer.parseInt(args[3]) : 5;
         try (WorkDirectory work = WorkDirectory.of(args, 4, "beside-nacos");
                 NacosProcess nacos = NacosProcess.start(Path.of(args[0]).toAbsolutePath(), java,
                         work.path().resolve("nacos").toAbsolutePath())) {

@@ -16,7 +16,7 @@ import org.apache.zookeeper.server.ZooKeeperServerMain;
  * Writes and reads of znodes by ZooKeeper's client, at ZooKeeper and at Roster. Each is a single server in a process of its own, asks
  * for no credentials, and syncs a write to the same disk before it answers.
  *
- * <p>Arguments: seconds of warm-up for each server (18), rounds of a second (3), directory (a temporary one).
+ * <p>Arguments: seconds of warm-up for each server (30), rounds of a second (5), directory (a temporary one).
  */
 public final class BesideZooKeeper {
 
@@ -26,8 +26,8 @@ public final class BesideZooKeeper {
 
     /** Runs the benchmark and prints a table. */
     public static void main(String[] args) throws Exception {
-        Duration warmUp = Duration.ofSeconds(args.length > 0 ? Long.parseLong(args[0]) : 18);
-        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+        Duration warmUp = Duration.ofSeconds(args.length > 0 ? Long.parseLong(args[0]) : 30);
+        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 5;
         try (WorkDirectory work = WorkDirectory.of(args, 2, "beside-zookeeper")) {
             run(work.path(), warmUp, new RatioTable(System.out, "ZooKeeper", "znodes", 1, rounds, ZnodeCalls.ZNODES));
         }
