@@ -22,6 +22,7 @@ import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.trust.ServerCertificate;
 import dev.roster.server.web.BodyBudget;
+import dev.roster.server.web.CatchUp;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.RevisionSource;
 import dev.roster.server.web.Shares;
@@ -80,12 +81,13 @@ class ProtocolConfiguration {
     Gates gates(ProtocolProperties properties, KnownCallers callers, Shares shares, BodyBudget bodies,
             LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
-            ProblemTable problems, MeterRegistry meters) {
+            ProblemTable problems, CatchUp catchUp, MeterRegistry meters) {
         Map<Protocol, NamespaceName> namespaces = new EnumMap<>(Protocol.class);
         properties.protocols()
                 .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
         return new Gates(namespaces,
-                new Gates.Parts(callers, shares, bodies, lasting, audit, uses, problems, Thread::startVirtualThread,
+                new Gates.Parts(callers, shares, bodies, lasting, audit, uses, problems, catchUp,
+                        Thread::startVirtualThread,
                         meters));
     }
 

@@ -7,6 +7,7 @@ import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.web.CatchUp;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -68,6 +69,11 @@ class ServerConfiguration {
     @Bean
     Ticker writeRoomTicker(WriteRoom room) {
         return new Ticker("write-room-ticker", room::look, Duration.ofSeconds(3));
+    }
+
+    @Bean
+    CatchUp catchUp(ClusterView cluster, RestoreSeed seed) {
+        return new CatchUp(() -> seed.isSettled() && cluster.state().caughtUp());
     }
 
     @Bean

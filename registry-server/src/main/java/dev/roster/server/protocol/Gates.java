@@ -3,6 +3,7 @@ package dev.roster.server.protocol;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.web.BodyBudget;
+import dev.roster.server.web.CatchUp;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,7 +29,7 @@ public final class Gates {
      */
     public record Parts(KnownCallers callers, Shares shares, BodyBudget bodies, LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
-            ProblemTable problems,
+            ProblemTable problems, CatchUp catchUp,
             Executor threads, MeterRegistry meters) {}
 
     /** Makes a gate for each protocol, whose clients work in the namespace beside it. */

@@ -124,6 +124,9 @@ final class Passage<T> {
 
     private void enter(Known known) {
         Caller caller = known.caller();
+        if (operation.trace() == Operation.Trace.READ && !operation.isOpen()) {
+            parts.catchUp().require();
+        }
         takeShare(known.holder());
         if (operation.isLasting()) {
             namespaceShare = parts.shares().namespaceStreams().take(scope.namespace());

@@ -21,8 +21,10 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
     private final CallerQuota requests;
     private final NamespaceLoad load;
     private final HeavyWork work;
+    private final CatchUp catchUp;
 
-    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyWork work) {
+    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyWork work, CatchUp catchUp) {
+        this.catchUp = catchUp;
         this.uses = uses;
         this.work = work;
         this.audit = audit;
@@ -43,6 +45,9 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new ShareInterceptor(requests, load)).addPathPatterns("/api/**");
+        // Operators ask a member that does not catch up what it knows of the cluster.
+        registry.addInterceptor(catchUp.ofReads()).addPathPatterns("/api/**").excludePathPatterns("/api/v1/cluster",
+                "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");
         registry.addInterceptor(new AuditInterceptor(audit)).addPathPatterns("/api/**");
         registry.addInterceptor(new RoleInterceptor(uses)).addPathPatterns("/api/**");
         registry.addInterceptor(new ParameterInterceptor()).addPathPatterns("/api/**");

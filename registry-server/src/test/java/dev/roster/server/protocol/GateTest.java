@@ -27,6 +27,7 @@ import dev.roster.server.security.UsedTokens;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
 import dev.roster.server.web.BodyBudget;
+import dev.roster.server.web.CatchUp;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemTable;
@@ -300,7 +301,7 @@ class GateTest {
                 local::revision);
         gates = new Gates(Map.of(Protocol.ETCD, SHOP),
                 new Gates.Parts(callers, Shares.of(2, 2, quotas, meters), bodies, lasting, audit, uses,
-                        new ProblemTable(List.of()), Thread::startVirtualThread, meters));
+                        new ProblemTable(List.of()), new CatchUp(() -> true), Thread::startVirtualThread, meters));
         gate = gates.of(Protocol.ETCD);
     }
 
