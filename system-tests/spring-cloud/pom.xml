@@ -16,6 +16,7 @@
         <module>config-server</module>
         <module>clients</module>
         <module>alibaba</module>
+        <module>zookeeper</module>
     </modules>
 
     <properties>
