@@ -40,6 +40,9 @@ final class CrowdJudge {
     /** For how long after its TTL each dead instance was last shown, by the cause of the last respite that it had. */
     private final Map<String, LongSummaryStatistics> lateness = new TreeMap<>();
 
+    /** How late those instances were that would be violations if only elections gave a respite. */
+    private final LongSummaryStatistics excused = new LongSummaryStatistics();
+
     CrowdJudge(History history, Duration ttl, Duration margin) {
         this.history = history;
         this.ttl = ttl.toMillis();
@@ -69,6 +72,8 @@ final class CrowdJudge {
                                 violations.size()));
         lateness.forEach((since, times) -> text.append("%nshown beyond the TTL since %s: at most %d ms, of %d"
                 .formatted(since, times.getMax(), times.getCount())));
+        text.append("%ntoo late but for starts and standstills: %d, at most %d ms beyond the TTL"
+                .formatted(excused.getCount(), Math.max(0, excused.getMax())));
         return text.toString();
     }
 
@@ -91,7 +96,7 @@ final class CrowdJudge {
     }
 
     /** Returns the last respite that makes a period begin anew. */
-    private Optional<Respite> lastRespite(long begin, long period) {
+    private static Optional<Respite> lastRespite(List<Respite> respites, long begin, long period) {
         Optional<Respite> last = Optional.empty();
         for (Respite respite : respites) {
             long since = last.map(Respite::until).orElse(begin);
@@ -104,7 +109,7 @@ final class CrowdJudge {
 
     /** Returns by when every replica shows what was acknowledged at a time. */
     private long replicatedBy(long acknowledged) {
-        return lastRespite(acknowledged, margin).map(Respite::until).orElse(acknowledged) + margin;
+        return lastRespite(respites, acknowledged, margin).map(Respite::until).orElse(acknowledged) + margin;
     }
 
     private void checkShown(Life life, List<Lookup> lookups) {
@@ -115,7 +120,7 @@ final class CrowdJudge {
     }
 
     private void checkGone(Life life, List<Lookup> lookups) {
-        Optional<Respite> respite = lastRespite(life.died(), ttl + margin);
+        Optional<Respite> respite = lastRespite(respites, life.died(), ttl + margin);
         long end = respite.map(Respite::until).orElse(life.died()) + ttl;
         lookups.stream().filter(lookup -> lookup.ports().contains(life.port()))
                 .max(Comparator.comparingLong(Lookup::began)).ifPresent(last -> {
@@ -125,8 +130,19 @@ final class CrowdJudge {
                     if (late > margin) {
                         violations.add("dead: " + life + " is shown " + late + " ms beyond its TTL in " + last
                                 + respite.map(one -> " after " + one).orElse(""));
+                    } else {
+                        noteIfExcused(life, last);
                     }
                 });
+    }
+
+    private void noteIfExcused(Life life, Lookup last) {
+        List<Respite> elections = respites.stream().filter(one -> one.cause() == Cause.ELECTION).toList();
+        long late = last.began() - ttl
+                - lastRespite(elections, life.died(), ttl + margin).map(Respite::until).orElse(life.died());
+        if (late > margin) {
+            excused.accept(late);
+        }
     }
 
     private void checkReads() {
