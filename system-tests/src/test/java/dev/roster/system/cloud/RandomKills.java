@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** Kills members with SIGKILL and starts them again. */
 final class RandomKills {
 
-    /** For so long after its own start, a leader gives each lease a full period when another member begins to serve. */
+    /** For so long, the first leader after the start of a cluster gives each lease a full period when another member begins to serve. */
     private static final long STARTED_TOGETHER_MILLIS = 60_000;
 
     /** A member serves a moment before it is seen to be ready. */
@@ -28,7 +28,8 @@ final class RandomKills {
     private final RosterCluster cluster;
     private final History history;
     private final Random random;
-    private final Map<RosterProcess, Long> readySince = new HashMap<>();
+    private @Nullable RosterProcess firstLeader;
+    private long startedAt;
 
     enum Victims {
         LEADER, FOLLOWER, TWO, ALL
@@ -38,7 +39,6 @@ final class RandomKills {
         this.cluster = cluster;
         this.history = history;
         this.random = random;
-        cluster.members().forEach(member -> readySince.put(member, History.now()));
     }
 
     /** Kills the leader, and then whom chance picks until the time is over. Returns how often each was killed. */
@@ -75,11 +75,15 @@ final class RandomKills {
         victims.forEach(RosterProcess::start);
         victims.forEach(RosterProcess::awaitReady);
         long ready = History.now();
-        victims.forEach(member -> readySince.put(member, ready));
         RosterProcess leader = cluster.awaitLeader();
-        long from = victims.size() > 1 || victims.contains(leader) ? began : ready - READY_LATE_MILLIS;
-        if (from - readySince.get(leader) < STARTED_TOGETHER_MILLIS) {
-            history.add(new Respite(Cause.START, from, ready));
+        if (victims.size() > 1) {
+            firstLeader = victims.contains(leader) ? leader : null;
+            startedAt = ready;
+            history.add(new Respite(Cause.START, began, ready));
+        } else if (victims.getFirst().equals(firstLeader)) {
+            firstLeader = null;
+        } else if (leader.equals(firstLeader) && began - startedAt < STARTED_TOGETHER_MILLIS) {
+            history.add(new Respite(Cause.START, ready - READY_LATE_MILLIS, ready));
         }
     }
 }

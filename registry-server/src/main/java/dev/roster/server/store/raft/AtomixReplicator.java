@@ -227,6 +227,9 @@ public final class AtomixReplicator implements Replicator {
             if (warden.isLeading() && disk.asksForAnotherLeader()) {
                 handOver();
             }
+            if (leader().filter(leader -> !leader.equals(member())).isPresent()) {
+                silence.followsAnother();
+            }
             proposer.tick();
             warden.tick();
             reads.tick();

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
  * process stands still, and while it has no majority behind it, without which no keep-alive is acknowledged. What is not heard
  * then says nothing about a lease, so every lease is given a full period once the silence is over.
  *
- * <p>{@link #serve}, {@link #cease} and {@link #otherServes} may be called by any thread, {@link #beat} by one that does nothing
- * else, the rest by the one that looks at leases.
+ * <p>{@link #serve}, {@link #cease}, {@link #followsAnother} and {@link #otherServes} may be called by any thread, {@link #beat} by one
+ * that does nothing else, the rest by the one that looks at leases.
  */
 final class Silence {
 
     /** Shorter ones are within what the shortest time to live must bear. */
     static final Duration LONGEST_UNNOTICED = Duration.ofSeconds(1);
 
-    /** Members that begin to serve within this time are taken to be started together. */
+    /** Members that begin to serve within this time of a cluster's first leader are taken to be started together. */
     static final Duration STARTED_TOGETHER = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Silence.class);
@@ -33,6 +33,7 @@ final class Silence {
     private @Nullable CompletableFuture<Void> asked;
     private volatile boolean serving = true;
     private volatile long servingSince;
+    private volatile boolean hasFollowed;
     private volatile boolean on;
 
     /**
@@ -60,9 +61,14 @@ final class Silence {
         serving = false;
     }
 
+    /** Notes that another member leads. So the cluster runs, and a member that starts from now on is not part of its start. */
+    void followsAnother() {
+        hasFollowed = true;
+    }
+
     /** Notes that another member can be reached from now on; some may know no other. */
     void otherServes() {
-        if (nanoTime.getAsLong() - servingSince < STARTED_TOGETHER.toNanos()) {
+        if (!hasFollowed && nanoTime.getAsLong() - servingSince < STARTED_TOGETHER.toNanos()) {
             on = true;
         }
     }

@@ -52,6 +52,18 @@ class SilenceTest extends LeaseWardenFixture {
     }
 
     @Test
+    void givesNoFurtherPeriodForAnotherMemberIfThisOneHasJoinedARunningCluster() {
+        silence.followsAnother();
+        grant(10);
+        pass(TTL.minusSeconds(1));
+
+        silence.otherServes();
+        pass(Duration.ofSeconds(3));
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
     void givesAFullPeriodAfterItHasStoodStill() {
         grant(10);
         pass(TTL.minusSeconds(1));
