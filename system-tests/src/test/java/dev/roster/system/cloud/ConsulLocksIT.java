@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -46,10 +47,8 @@ class ConsulLocksIT {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile boolean over;
 
-    @AutoClose("shutdownNow")
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    @AutoClose("shutdownNow")
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     @AutoClose
@@ -59,6 +58,12 @@ class ConsulLocksIT {
 
     /** From when a client was told that it has the lock, until it began to release it or to end its session; in nanoseconds. */
     private record Hold(long lockIndex, long from, long until, boolean released) {}
+
+    @AfterEach
+    void endClients() {
+        threads.shutdownNow();
+        http.shutdownNow();
+    }
 
     @Test
     void noTwoHoldALockWhileLeadersChange() throws Exception {
