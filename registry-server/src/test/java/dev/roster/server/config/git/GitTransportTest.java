@@ -13,6 +13,7 @@ import dev.roster.server.registry.check.OwnCertificate;
 import java.math.BigInteger;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.Security;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -47,6 +48,7 @@ class GitTransportTest extends GitFixture {
         edit("orders", 1, "a: 2");
         assertThat(push(Map.of("stock.yml", "a: 3"))).isNull();
         assertThat(items()).isEqualTo(Map.of("orders", "a: 2", "stock", "a: 3"));
+        assertThat(Security.getProvider("BC")).as("a provider for the whole process").isNull();
     }
 
     @Test

@@ -18,6 +18,10 @@ import org.apache.sshd.common.util.security.SecurityUtils;
 final class DeployKeys {
     private static final int ED25519_BITS = 256;
 
+    static {
+        NoMachineSettings.install();
+    }
+
     private DeployKeys() {}
 
     static String generate() {

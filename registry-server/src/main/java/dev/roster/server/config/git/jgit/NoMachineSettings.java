@@ -13,8 +13,10 @@ public final class NoMachineSettings extends SystemReader.Delegate {
         super(machine);
     }
 
-    /** Has JGit use it. JGit has one such reader for the whole process. */
+    /** Has JGit use it. JGit has one such reader for the whole process. To be called before JGit or its SSH library is used. */
     public static synchronized void install() {
+        // Or the SSH library would make Bouncy Castle a security provider of the whole process.
+        System.setProperty("org.apache.sshd.security.provider.BC.useNamed", "false");
         if (!(SystemReader.getInstance() instanceof NoMachineSettings)) {
             SystemReader.setInstance(new NoMachineSettings(SystemReader.getInstance()));
         }
