@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -55,6 +57,11 @@ final class AuditCleaner {
     private final AuditPolicy policy;
     private final InstantSource clock;
     private Instant nextLook = Instant.MIN;
+    /** Of each {@link #READ_AT_ONCE} entries, by the number of the last. */
+    private final NavigableMap<Long, Counted> counted = new TreeMap<>();
+
+    /** How many entries of admins a stretch of the chain has; it holds as long as the chain has this last one. */
+    private record Counted(AuditMark last, long ofAdmins) {}
 
     AuditCleaner(Store store, AuditWriter writer, AuditPolicy policy, InstantSource clock) {
         this.store = store;
@@ -189,7 +196,7 @@ final class AuditCleaner {
         }
         long tooMany = chain.end().number() - chain.dropped().number() - policy.maxEntries();
         if (tooMany > 0) {
-            long ofAdmins = links(view, first, last).filter(link -> isOfAdmin(link.entry())).count();
+            long ofAdmins = countOfAdmins(view, first, last);
             return cut(view, Math.min(last, first - 1 + tooMany + policy.maxEntries() / 10),
                     ofAdmins * 2 <= policy.maxEntries() ? Kept.OF_ADMINS : Kept.NONE);
         }
@@ -203,6 +210,27 @@ final class AuditCleaner {
         }
         nextLook = clock.instant().plus(BETWEEN_LOOKS);
         return Optional.empty();
+    }
+
+    /** A full log is counted after each tenth that is new, so what was counted before is not read again. */
+    private long countOfAdmins(ReadView view, long first, long last) {
+        counted.headMap(first).clear();
+        long count = 0;
+        for (long from = first; from <= last;) {
+            long to = Math.min(last, Math.ceilDiv(from, READ_AT_ONCE) * READ_AT_ONCE);
+            boolean isWhole = to - from + 1 == READ_AT_ONCE;
+            AuditMark mark = link(view, to).map(AuditLink::mark).orElse(AuditMark.START);
+            Counted known = isWhole ? counted.get(to) : null;
+            if (known == null || !known.last().equals(mark)) {
+                known = new Counted(mark, links(view, from, to).filter(link -> isOfAdmin(link.entry())).count());
+            }
+            if (isWhole) {
+                counted.put(to, known);
+            }
+            count += known.ofAdmins();
+            from = to + 1;
+        }
+        return count;
     }
 
     private static Optional<Cut> cut(ReadView view, long last, Kept kept) {

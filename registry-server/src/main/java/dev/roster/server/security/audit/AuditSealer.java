@@ -1,14 +1,20 @@
 package dev.roster.server.security.audit;
 
+import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -17,8 +23,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +57,8 @@ public final class AuditSealer {
     private final BooleanSupplier leads;
     private final Counter sealed;
 
-    /** When nothing waited. */
-    private @Nullable Revision empty;
+    /** Nothing waits that was written up to this revision; null if that is not known of any. */
+    private @Nullable Revision sealedUpTo;
 
     /**
      * Makes it; nothing happens until {@link #round} is called.
@@ -83,46 +91,89 @@ public final class AuditSealer {
         }
     }
 
-    /** Adds a batch; tells whether there may be more. */
+    /** Adds what waits in a view, or much of it; tells whether there is more. */
     private boolean seal(ReadView view) {
-        Revision before = empty;
-        // To find nothing takes long where much has been: what was deleted is kept for a while.
-        List<KeyValue> waiting = before != null && view.isUnchanged(AuditKeys.PENDING, before)
-                ? List.of()
-                : view.read(AuditKeys.PENDING, SORTED).keys();
-        if (waiting.isEmpty()) {
-            empty = view.revision();
-            return false;
-        }
-        empty = null;
-        List<KeyValue> batch = waiting.stream()
-                .sorted(Comparator.comparing((KeyValue one) -> one.created().value()).thenComparing(KeyValue::key))
-                .limit(BATCH).toList();
+        Waiting waiting = waitingIn(view);
+        sealedUpTo = null;
         Optional<KeyValue> head = view.find(AuditKeys.HEAD);
         AuditMark mark = head.map(AuditMark::read).orElse(AuditMark.START);
-        List<Operation> operations = new ArrayList<>();
+        Compare unchanged = AuditCleaner.unchanged(AuditKeys.HEAD, head);
+        Deque<KeyValue> left = new ArrayDeque<>(waiting.entries());
+        while (!left.isEmpty()) {
+            List<Operation> operations = new ArrayList<>();
+            AuditMark end = takeBatch(left, mark, operations);
+            TxnResult result = Outcome.await(store.commit(new Txn(List.of(unchanged), operations, List.of())));
+            if (!result.succeeded()) {
+                return false;
+            }
+            sealed.increment((double) (end.number() - mark.number()));
+            mark = end;
+            unchanged = Compare.modifiedAt(AuditKeys.HEAD, result.revision());
+        }
+        sealedUpTo = waiting.upTo();
+        return !view.revision().equals(waiting.upTo());
+    }
+
+    /** Takes as many entries as one transaction adds, notes what adds them behind a mark, and returns the mark of the last one. */
+    private static AuditMark takeBatch(Deque<KeyValue> waiting, AuditMark head, List<Operation> operations) {
+        AuditMark mark = head;
         int bytes = 0;
-        int added = 0;
-        for (KeyValue one : batch) {
-            bytes += one.value().size();
+        for (int added = 0; added < BATCH && !waiting.isEmpty(); added++) {
+            bytes += waiting.getFirst().value().size();
             if (added > 0 && bytes > MAX_BATCH_BYTES) {
                 break;
             }
-            added++;
+            KeyValue one = waiting.removeFirst();
             AuditLink link = AuditLink.after(mark, one.created().value(), AuditEntry.read(one.value().toBytes()));
             operations.add(new PutKey(AuditKeys.entry(link.number()), link.write()).withoutPrevious());
-            operations.add(new DeleteKeys(one.key()));
+            operations.add(new DeleteKeys(one.key()).withoutPrevious());
             mark = link.mark();
         }
         operations.add(new PutKey(AuditKeys.HEAD, mark.write()).withoutPrevious());
-        boolean done = Outcome
-                .await(store.commit(new Txn(List.of(AuditCleaner.unchanged(AuditKeys.HEAD, head)), operations,
-                        List.of())))
-                .succeeded();
-        if (done) {
-            sealed.increment(added);
+        return mark;
+    }
+
+    /**
+     * Entries that wait, in the order of their revisions.
+     *
+     * @param upTo they are all that were written up to this revision; null if that is not known of any
+     */
+    private record Waiting(List<KeyValue> entries, @Nullable Revision upTo) {}
+
+    /** The history is asked where it can be: a read of the keys passes over all that were deleted in the last minutes. */
+    private Waiting waitingIn(ReadView view) {
+        Revision after = sealedUpTo;
+        if (after != null && !after.isAfter(view.revision())) {
+            try {
+                return writtenAfter(after, view);
+            } catch (RevisionCompactedException e) {
+                log.debug("The history since revision {} is gone: all entries that wait are read", after);
+            }
         }
-        return done && added < waiting.size();
+        KeysRead read = view.read(AuditKeys.PENDING, SORTED);
+        return new Waiting(inOrder(read.keys()), read.more() ? null : view.revision());
+    }
+
+    private Waiting writtenAfter(Revision after, ReadView view) {
+        List<KeyValue> found = new ArrayList<>();
+        try (ChangeCursor cursor = store.cursor(List.of(AuditKeys.PENDING), after, () -> {})) {
+            cursor.read(view.revision().value(), (_, events) -> {
+                for (KeyEvent event : events) {
+                    if (event.current() != null) {
+                        // Another leader may have added it since.
+                        view.find(event.key()).ifPresent(found::add);
+                    }
+                }
+                return found.size() < SORTED;
+            });
+            return new Waiting(inOrder(found), cursor.position());
+        }
+    }
+
+    private static List<KeyValue> inOrder(List<KeyValue> entries) {
+        return entries.stream()
+                .sorted(Comparator.comparing((KeyValue one) -> one.created().value()).thenComparing(KeyValue::key))
+                .toList();
     }
 
     /**

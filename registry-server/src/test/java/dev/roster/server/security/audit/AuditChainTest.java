@@ -17,6 +17,7 @@ import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.security.audit.AuditTrail.AuditPage;
 import dev.roster.server.security.audit.AuditTrail.AuditQuery;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
+import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What changes and their entries have to do with each other, and what is found out about a chain. */
@@ -111,6 +113,28 @@ class AuditChainTest extends AuditFixture {
         assertThat(verdict.last()).isEqualTo(450);
         assertThat(verdict.head()).isEqualTo(entries().getLast().hash());
         assertThat(meters.counter("roster.audit.entries").count()).isEqualTo(450);
+    }
+
+    @Test
+    void chainsEachEntryOnceWhileLeadersTakeTurnsAndTheHistoryIsCut() {
+        AuditPolicy roomy = new AuditPolicy(100_000, Duration.ofDays(30));
+        List<AuditSealer> leaders = List.of(sealer(roomy), sealer(roomy));
+        int written = 0;
+        for (int count : List.of(3, 5, 2500, 7, 300, 2100, 1, 4)) {
+            for (int i = 0; i < count; i++) {
+                put(++written);
+            }
+            if (count == 7) {
+                Outcome.await(local.store.compact(new Compact(local.store.view().revision())));
+            }
+
+            leaders.get(count % 2).round();
+
+            assertThat(verify().pending()).isZero();
+            assertThat(verify().verified()).isEqualTo(written);
+        }
+        assertThat(LongStream.rangeClosed(1, written).mapToObj(number -> link(number).entry().target().get("name")))
+                .doesNotHaveDuplicates();
     }
 
     @Test

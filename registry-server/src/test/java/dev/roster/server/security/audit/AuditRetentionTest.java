@@ -112,6 +112,30 @@ class AuditRetentionTest extends AuditFixture {
         assertThat(verify().flaw()).isNull();
     }
 
+    /** The log is long enough for stretches of it to be counted once, and remembered. */
+    @Test
+    void carriesOnWhatAdminsDidUntilItIsHalfOfTheLog() {
+        AuditSealer strict = sealer(new AuditPolicy(1800, Duration.ofDays(30)));
+        AuditQuery first = new AuditQuery(null, "user.put", null, "first", null, null);
+        admin("user.put", "first");
+        for (int i = 1; i <= 6000; i++) {
+            if (i % 5 == 0) {
+                admin("config.publish", "n" + i);
+            } else {
+                put(i);
+            }
+            if (i % 100 == 0) {
+                strict.round();
+            }
+            if (i == 4400) {
+                assertThat(find(first)).as("beside 880 others of admins").hasSize(1);
+            }
+        }
+
+        assertThat(entries().stream().filter(link -> link.entry().role().equals("admin"))).hasSizeLessThan(1000);
+        assertThat(verify().flaw()).isNull();
+    }
+
     @Test
     void dropsTheOldestWhereAdminsDidItAll() {
         AuditSealer strict = sealer(new AuditPolicy(100, Duration.ofDays(30)));
