@@ -90,7 +90,7 @@ public final class Sessions {
         LeaseId lease = drawLease();
         OpenSession session = new OpenSession(namespace, SessionId.of(lease), ttl, name, caller.name(),
                 clock.instant(), 0);
-        CompletableFuture<LeaseGranted> granted = store.grant(new GrantLease(lease, ttl));
+        CompletableFuture<LeaseGranted> granted = store.grantWithNext(new GrantLease(lease, ttl));
         Key key = CoordinationKeys.of(namespace, session.id());
         CompletableFuture<TxnResult> put = store.commit(
                 Txn.when(List.of(Compare.absent(key)), new PutKey(key, session.write(), lease).withoutPrevious()));

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,37 +9,68 @@ import java.time.InstantSource;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many instances namespaces have, definitions included, about: to count them reads all of them, so it is done once in a
- * while. Thread-safe; some of many who ask at the same time may count, too.
+ * Tells whether a service or a namespace is full, without reading all its instances for each new one. A registration takes a revision
+ * of its own, so a range has grown at most by as many instances as revisions have passed since it was counted. Thread-safe; some of
+ * many who ask at the same time may count, too.
  */
 final class InstanceCount {
+    /** So long the number of a namespace is believed even near its limit, which a flood of registrations may pass meanwhile. */
+    private static final Duration BELIEVED = Duration.ofSeconds(2);
 
-    /** How old a number may be: so long a flood of registrations goes on beyond the limit. */
-    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+    /** A restore brings many instances at one revision, so no number is relied on for longer. */
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+    /** Smaller services are counted each time. */
+    private static final int LARGE = 32;
+    private static final int MAX_REMEMBERED = 10_000;
 
     private final InstantSource clock;
-    private final ConcurrentHashMap<NamespaceName, Count> counts = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<KeyRange, Count> counts = new ConcurrentHashMap<>();
 
     InstanceCount(InstantSource clock) {
         this.clock = clock;
     }
 
-    private record Count(Instant at, long instances) {}
+    private record Count(Instant at, long revision, long instances) {
 
-    /** Returns how many there were a moment ago. */
-    long of(NamespaceName namespace, ReadView view) {
+        boolean isYoungerThan(Duration age, Instant now) {
+            return Duration.between(at, now).abs().compareTo(age) < 0;
+        }
+
+        boolean leavesRoom(ReadView view, long most, Instant now) {
+            return instances + Math.max(0, view.revision().value() - revision) < most && isYoungerThan(MAX_AGE, now);
+        }
+    }
+
+    /** Tells whether a service has so many instances. */
+    boolean isFull(ServiceKey service, ReadView view, int most) {
+        KeyRange range = RegistryKeys.instances(service);
+        Count known = counts.get(range);
+        return (known == null || !known.leavesRoom(view, most, clock.instant())) && count(range, view, LARGE) >= most;
+    }
+
+    /** Tells whether a namespace had so many instances a moment ago, definitions included. */
+    boolean isFull(NamespaceName namespace, ReadView view, int most) {
+        KeyRange range = RegistryKeys.all(namespace);
         Instant now = clock.instant();
-        Count known = counts.get(namespace);
-        if (known != null && Duration.between(known.at(), now).abs().compareTo(MAX_AGE) < 0) {
-            return known.instances();
+        Count known = counts.get(range);
+        if (known != null && (known.isYoungerThan(BELIEVED, now) || known.leavesRoom(view, most, now))) {
+            return known.instances() >= most;
         }
-        long counted = view.count(RegistryKeys.all(namespace));
-        if (counted == 0) {
-            // Whoever asks for many names that do not exist fills nothing.
-            counts.remove(namespace);
-        } else {
-            counts.put(namespace, new Count(now, counted));
+        return count(range, view, 1) >= most;
+    }
+
+    /** @param least the smallest number that is remembered: whoever asks for many names that do not exist fills nothing */
+    private long count(KeyRange range, ReadView view, int least) {
+        long counted = view.count(range);
+        if (counted < least) {
+            counts.remove(range);
+            return counted;
         }
+        if (counts.size() >= MAX_REMEMBERED) {
+            counts.clear();
+        }
+        counts.put(range, new Count(clock.instant(), view.revision().value(), counted));
         return counted;
     }
 }

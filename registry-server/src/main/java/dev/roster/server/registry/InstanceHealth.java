@@ -203,7 +203,7 @@ public final class InstanceHealth {
             return true;
         }
         LeaseId lease = drawLease();
-        var granted = store.grant(new GrantLease(lease, ttl));
+        var granted = store.grantWithNext(new GrantLease(lease, ttl));
         var put = store.commit(Txn.of(new PutKey(key, Value.EMPTY, lease).withoutPrevious()));
         Outcome.await(granted);
         TxnResult _ = Outcome.await(put);

@@ -26,6 +26,8 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.store.StoreException.StoreOverloadedException;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,10 +49,10 @@ import org.slf4j.LoggerFactory;
  * {@link #renew}, wait for the store. Reads show this member's replica.
  *
  * <h2>Why no instance is left behind</h2>
- * An instance is one key, attached to a lease that belongs to it alone. Every attempt to register draws a new lease and
- * proposes two commands, one behind the other: the grant, and a transaction that puts the key with that lease if the key
- * is still as it was seen. Then the lease that the transaction displaced is revoked. Whatever happens in between leaves
- * nothing that lives for ever:
+ * An instance is one key, attached to a lease that belongs to it alone. A registration is a transaction that puts the key if it is
+ * still as it was seen. An instance that is there, with the same time to live, keeps its lease, which is renewed first. Otherwise a
+ * new lease is granted in the same entry of the log, and the one that it displaces is revoked afterwards. Whatever happens in between
+ * leaves nothing that lives for ever:
  * <ul>
  * <li>after the grant: a lease without a key, which nobody renews; it ends with its time to live;
  * <li>after the transaction: the same holds of the displaced lease. When it ends, or is revoked, the key stays, because
@@ -59,7 +61,7 @@ import org.slf4j.LoggerFactory;
  * was acknowledged meanwhile, and does nothing: the later acknowledged registration wins.
  * </ul>
  * Of two registrations at the same time the transactions are carried out one after the other. The second one's condition
- * fails; it looks again and then replaces the first, displacing just the lease that the first had put there.
+ * fails; it looks again and then replaces the first. So a lease is revoked only when no key is attached to it, or ever will be.
  *
  * <p>A heartbeat finds the lease through the key, so it renews whichever registration is in force; it writes nothing.
  *
@@ -72,6 +74,9 @@ public final class ServiceCatalog {
 
     /** Most instances renewed by one call: those of a host, or of a proxy for many. */
     public static final int MAX_RENEWED_TOGETHER = 1000;
+
+    /** A registration that takes this part of its time to live, by division, renews the lease that it has kept once more. */
+    private static final int SLOW_PART = 10;
 
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");
 
@@ -93,7 +98,7 @@ public final class ServiceCatalog {
     /**
      * Makes the catalog.
      *
-     * @param clock tells when an instance was registered; nothing is decided by it
+     * @param clock tells when an instance was registered, and whether that took long
      * @param random draws the ids of leases; must not repeat itself between members or after a restart
      * @param rules what instances may ask for
      */
@@ -213,11 +218,11 @@ public final class ServiceCatalog {
     }
 
     private void checkRoom(ServiceKey service, ReadView view) {
-        if (view.count(RegistryKeys.instances(service)) >= MAX_INSTANCES) {
+        if (instanceCount.isFull(service, view, MAX_INSTANCES)) {
             throw new ServiceFullException(service);
         }
         int most = Math.min(rules.maxInstances(), NamespaceQuota.of(view, service.namespace()).instances());
-        if (instanceCount.of(service.namespace(), view) >= most) {
+        if (instanceCount.isFull(service.namespace(), view, most)) {
             throw new NamespaceFullException(service.namespace(), most);
         }
     }
@@ -347,10 +352,13 @@ public final class ServiceCatalog {
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
         Duration ttl = registration.ttl();
-        LeaseId lease = ttl == null ? LeaseId.NONE : drawLease();
-        CompletableFuture<?> granted = ttl == null
-                ? CompletableFuture.completedFuture(lease)
-                : store.grant(new GrantLease(lease, ttl));
+        Instant began = clock.instant();
+        LeaseId kept = ttl == null ? LeaseId.NONE : renewedLease(seen.instance(), ttl);
+        boolean draws = ttl != null && kept.isNone();
+        LeaseId lease = draws ? drawLease() : kept;
+        CompletableFuture<?> granted = ttl != null && draws
+                ? store.grantWithNext(new GrantLease(lease, ttl))
+                : CompletableFuture.completedFuture(lease);
         Operation write = new PutKey(key, value, lease);
         Operation[] changes = removed == null
                 ? new Operation[]{write}
@@ -367,14 +375,45 @@ public final class ServiceCatalog {
             return new Attempt(null, seen);
         }
         if (!result.succeeded()) {
-            abandon(lease);
+            if (draws) {
+                abandon(lease);
+            }
             return new Attempt(null, new Seen(GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
         }
+        if (ttl != null && !draws && !clock.instant().isBefore(began.plus(ttl.dividedBy(SLOW_PART)))
+                && hasEnded(kept)) {
+            // The write took much of the time that was renewed before it, and what was left has run out.
+            return new Attempt(null, seen);
+        }
         KeyValue replaced = seen.instance();
-        if (replaced != null) {
+        if (replaced != null && !replaced.lease().equals(lease)) {
             abandon(replaced.lease());
         }
         return new Attempt(new Registered(instance.at(result.revision().value()), replaced != null), seen);
+    }
+
+    /** Renews the lease of an instance and returns it, if it has this time to live; otherwise, or if that fails, returns none. */
+    private LeaseId renewedLease(@Nullable KeyValue instance, Duration ttl) {
+        if (instance == null || store.findLease(instance.lease()).filter(lease -> lease.ttl().equals(ttl)).isEmpty()) {
+            return LeaseId.NONE;
+        }
+        try {
+            return Outcome.await(store.keepAlive(List.of(instance.lease()))).isEmpty()
+                    ? instance.lease()
+                    : LeaseId.NONE;
+        } catch (StoreUnavailableException | StoreOverloadedException e) {
+            // A keep-alive does not wait for a leader, but a grant does.
+            return LeaseId.NONE;
+        }
+    }
+
+    /** Renews a lease, and tells whether that came too late. Without a leader none ends, and the next one renews all. */
+    private boolean hasEnded(LeaseId lease) {
+        try {
+            return !Outcome.await(store.keepAlive(List.of(lease))).isEmpty();
+        } catch (StoreUnavailableException | StoreOverloadedException e) {
+            return false;
+        }
     }
 
     private RegisteredInstance registered(InstanceKey key, Seen seen, Registration registration) {

@@ -47,6 +47,12 @@ public interface Store {
     CompletableFuture<LeaseGranted> grant(GrantLease command);
 
     /**
+     * Proposes a lease as {@link #grant(GrantLease)} does, for the command that the caller proposes next. It waits a moment for that
+     * one, so that both take one entry of the log and one sync.
+     */
+    CompletableFuture<LeaseGranted> grantWithNext(GrantLease command);
+
+    /**
      * Proposes a lease whose id the store chooses: greater than 0, and again if it is in use.
      *
      * @param ttl as in {@link GrantLease}

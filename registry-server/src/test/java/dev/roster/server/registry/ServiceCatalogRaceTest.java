@@ -22,12 +22,15 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -71,7 +74,7 @@ class ServiceCatalogRaceTest {
 
     @Test
     void keepsTheInstanceWhenTheMemberDiesBeforeItEndsTheOldLease() {
-        catalog.register(CALLER, KEY, at("10.0.0.1"));
+        catalog.register(CALLER, KEY, livingFor(TTL.plusSeconds(1)));
         ServiceCatalog dying = catalog(new ForwardingStore(local.store) {
             @Override
             public CompletableFuture<LeasesRevoked> revoke(RevokeLeases command) {
@@ -91,6 +94,61 @@ class ServiceCatalogRaceTest {
         local.pass(TTL);
         assertThat(catalog.findInstance(CALLER, KEY)).isEmpty();
         assertThat(local.leases()).isZero();
+    }
+
+    @Test
+    void keepsTheLeaseOfAnInstanceThatRegistersAgainAndGivesItItsFullTime() {
+        catalog.register(CALLER, KEY, at("10.0.0.1"));
+        LeaseId first = lease();
+        local.pass(TTL.minusSeconds(1));
+
+        catalog.register(CALLER, KEY, at("10.0.0.2"));
+
+        local.pass(TTL.minusSeconds(1));
+        assertThat(lease()).isEqualTo(first);
+        local.pass(Duration.ofSeconds(1));
+        assertThat(catalog.findInstance(CALLER, KEY)).isEmpty();
+    }
+
+    @Test
+    void drawsAnotherLeaseWhenTheOldOneIsEndingOrThereIsNoLeaderToAsk() {
+        for (boolean leads : List.of(true, false)) {
+            catalog.register(CALLER, KEY, at("10.0.0.1"));
+            LeaseId before = lease();
+
+            catalog(new ForwardingStore(local.store) {
+                @Override
+                public CompletableFuture<Set<LeaseId>> keepAlive(Collection<LeaseId> ids) {
+                    return leads
+                            ? CompletableFuture.completedFuture(Set.copyOf(ids))
+                            : CompletableFuture.failedFuture(new StoreUnavailableException(Duration.ofSeconds(1)));
+                }
+            }).register(CALLER, KEY, at("10.0.0.2"));
+
+            assertThat(lease()).isNotEqualTo(before);
+            assertThat(local.leases()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void givesAKeptLeaseItsFullTimeAfterASlowWrite() {
+        catalog.register(CALLER, KEY, at("10.0.0.1"));
+        Store slow = before(1, () -> local.pass(TTL.minusSeconds(1)));
+
+        new ServiceCatalog(slow, local.clock, new Random(1)).register(CALLER, KEY, at("10.0.0.2"));
+
+        local.pass(TTL.minusSeconds(1));
+        assertThat(catalog.findInstance(CALLER, KEY)).isPresent();
+    }
+
+    @Test
+    void registersAnewWhenTheKeptLeaseLapsesOnTheWay() {
+        catalog.register(CALLER, KEY, at("10.0.0.1"));
+
+        Registered registered = catalog(before(1, () -> local.pass(TTL))).register(CALLER, KEY, at("10.0.0.2"));
+
+        assertThat(catalog.getInstance(CALLER, KEY)).isEqualTo(registered.instance());
+        assertThat(local.leases()).isEqualTo(1);
     }
 
     @Test
@@ -159,7 +217,7 @@ class ServiceCatalogRaceTest {
     void tellsWhyTheLeaseWasRefused() {
         ServiceCatalog busy = catalog(new ForwardingStore(local.store) {
             @Override
-            public CompletableFuture<LeaseGranted> grant(GrantLease command) {
+            public CompletableFuture<LeaseGranted> grantWithNext(GrantLease command) {
                 return CompletableFuture.failedFuture(new StoreOverloadedException(Duration.ofSeconds(1)));
             }
         });
@@ -183,7 +241,7 @@ class ServiceCatalogRaceTest {
 
     @Test
     void renewsTheLeaseThatAnInstanceHasMovedTo() {
-        catalog.register(CALLER, KEY, at("10.0.0.1"));
+        catalog.register(CALLER, KEY, livingFor(TTL.plusSeconds(1)));
         ReadView before = local.store.view();
         catalog.register(CALLER, KEY, at("10.0.0.2"));
         local.pass(TTL.minusSeconds(1));
@@ -284,6 +342,14 @@ class ServiceCatalogRaceTest {
     }
 
     private static final Random SEEDS = new Random(42);
+
+    private static Registration livingFor(Duration ttl) {
+        return new Registration("10.0.0.1", 8080, false, ttl, null, Map.of());
+    }
+
+    private LeaseId lease() {
+        return local.store.view().find(RegistryKeys.of(KEY)).orElseThrow().lease();
+    }
 
     private static Registration at(String host) {
         return new Registration(host, 8080, false, TTL, null, Map.of());

@@ -52,7 +52,7 @@ final class Runners {
             return;
         }
         LeaseId next = new LeaseId(random.nextLong() | 1);
-        var granted = store.grant(new GrantLease(next, TTL));
+        var granted = store.grantWithNext(new GrantLease(next, TTL));
         var put = store.commit(Txn.of(new PutKey(key, Value.EMPTY, next).withoutPrevious()));
         Outcome.await(granted);
         Outcome.await(put);

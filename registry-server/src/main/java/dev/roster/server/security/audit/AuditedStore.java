@@ -71,6 +71,12 @@ public final class AuditedStore extends ForwardingStore {
     }
 
     @Override
+    public CompletableFuture<LeaseGranted> grantWithNext(GrantLease command) {
+        AuditContext.ofChange();
+        return super.grantWithNext(command);
+    }
+
+    @Override
     public CompletableFuture<LeasesRevoked> revoke(RevokeLeases command) {
         AuditContext.ofChange();
         return super.revoke(command);

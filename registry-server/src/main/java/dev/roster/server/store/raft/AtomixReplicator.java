@@ -109,6 +109,7 @@ public final class AtomixReplicator implements Replicator {
                         unlessClosing));
         this.node = RaftNode.open(config, directory, types, images, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(), new SessionLink(node.client(), types),
+                config.isStandalone() ? 1 : Proposer.MAX_IN_FLIGHT,
                 config.commandTimeout(), System::nanoTime, completions, metrics);
         this.readIndex = node.newReadIndex();
         this.reads = new ReadBarrier(readIndex::find, proposer::barrier, completions);
@@ -267,13 +268,23 @@ public final class AtomixReplicator implements Replicator {
 
     @Override
     public CompletableFuture<CommandResult> propose(Command command) {
+        return ifThereIsRoom(command, proposer::propose);
+    }
+
+    @Override
+    public CompletableFuture<CommandResult> proposeWithNext(Command command) {
+        return ifThereIsRoom(command, proposer::proposeWithNext);
+    }
+
+    private CompletableFuture<CommandResult> ifThereIsRoom(Command command,
+            Function<Command, CompletableFuture<CommandResult>> proposal) {
         if (disk.refuses(command)) {
             return CompletableFuture.failedFuture(new StoreFullException(DISK_RETRY));
         }
         if (quota.refuses(command)) {
             return CompletableFuture.failedFuture(quota.refusal());
         }
-        return proposer.propose(command);
+        return proposal.apply(command);
     }
 
     @Override

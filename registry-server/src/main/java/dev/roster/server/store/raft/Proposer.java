@@ -62,6 +62,7 @@ final class Proposer implements AutoCloseable {
 
     private final long clientId;
     private final LogLink link;
+    private final int maxInFlight;
     private final long commandTimeoutNanos;
     private final LongSupplier nanoTime;
     private final Executor completions;
@@ -82,13 +83,16 @@ final class Proposer implements AutoCloseable {
      * Makes a proposer that sends nothing until {@link #connect}.
      *
      * @param clientId random, different for each start of each member
+     * @param maxInFlight {@link #MAX_IN_FLIGHT}, or 1 on a member that is on its own: nothing is on its way there while the disk syncs
      * @param nanoTime a clock that never jumps
      * @param completions runs the callers' continuations; must not be the thread that applies
      */
-    Proposer(long clientId, LogLink link, Duration commandTimeout, LongSupplier nanoTime, Executor completions,
+    Proposer(long clientId, LogLink link, int maxInFlight, Duration commandTimeout, LongSupplier nanoTime,
+            Executor completions,
             LogMetrics metrics) {
         this.clientId = clientId;
         this.link = link;
+        this.maxInFlight = maxInFlight;
         this.commandTimeoutNanos = commandTimeout.toNanos();
         this.nanoTime = nanoTime;
         this.completions = completions;
@@ -97,19 +101,28 @@ final class Proposer implements AutoCloseable {
 
     /** Proposes a command. */
     CompletableFuture<CommandResult> propose(Command command) {
+        return propose(command, true);
+    }
+
+    /** Proposes a command that is sent with whatever is sent next, at the next tick at the latest. */
+    CompletableFuture<CommandResult> proposeWithNext(Command command) {
+        return propose(command, false);
+    }
+
+    private CompletableFuture<CommandResult> propose(Command command, boolean sendNow) {
         int weight = CommandWeight.of(command);
         if (weight > MAX_COMMAND_BYTES) {
             throw new InvalidCommandException("command", weight + " bytes", "at most " + MAX_COMMAND_BYTES + " bytes");
         }
         Pending pending = new Pending(command, weight, nanoTime.getAsLong());
-        enqueue(pending);
+        enqueue(pending, sendNow);
         return pending.result;
     }
 
     /** Completes once this replica has applied an entry that was proposed after this call. */
     CompletableFuture<Void> barrier() {
         Pending pending = new Pending(null, 0, nanoTime.getAsLong());
-        enqueue(pending);
+        enqueue(pending, true);
         return pending.barrier;
     }
 
@@ -124,7 +137,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    private void enqueue(Pending pending) {
+    private void enqueue(Pending pending, boolean sendNow) {
         lock.lock();
         try {
             if (closed) {
@@ -134,7 +147,9 @@ final class Proposer implements AutoCloseable {
             } else {
                 queue.add(pending);
                 queuedBytes += pending.weight;
-                sendQueued();
+                if (sendNow) {
+                    sendQueued();
+                }
             }
         } finally {
             lock.unlock();
@@ -193,6 +208,7 @@ final class Proposer implements AutoCloseable {
             if (!closed && isStuck(now)) {
                 open();
             }
+            sendQueued();
         } finally {
             lock.unlock();
         }
@@ -225,7 +241,7 @@ final class Proposer implements AutoCloseable {
     }
 
     private void sendQueued() {
-        while (session != null && flights.size() < MAX_IN_FLIGHT && !queue.isEmpty()) {
+        while (session != null && flights.size() < maxInFlight && !queue.isEmpty()) {
             List<Pending> commands = new ArrayList<>();
             long bytes = 0;
             while (!queue.isEmpty() && commands.size() < MAX_BATCH_COMMANDS

@@ -48,7 +48,7 @@ public final class ReplicatedStore implements Store {
     public ReplicatedStore(Replicator replicator, Executor watchers) {
         this.replicator = replicator;
         this.machine = replicator.stateMachine();
-        this.watches = new WatchHub(machine, watchers);
+        this.watches = new WatchHub(machine, new SharedThreads(watchers));
     }
 
     @Override
@@ -64,6 +64,11 @@ public final class ReplicatedStore implements Store {
     @Override
     public CompletableFuture<LeaseGranted> grant(GrantLease command) {
         return replicator.propose(command).thenApply(LeaseGranted.class::cast);
+    }
+
+    @Override
+    public CompletableFuture<LeaseGranted> grantWithNext(GrantLease command) {
+        return replicator.proposeWithNext(command).thenApply(LeaseGranted.class::cast);
     }
 
     @Override

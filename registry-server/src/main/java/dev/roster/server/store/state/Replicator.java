@@ -27,6 +27,11 @@ public interface Replicator extends AutoCloseable {
      */
     CompletableFuture<CommandResult> propose(Command command);
 
+    /** Proposes a command as {@link #propose} does, but may hold it back for a moment, to send it together with the next one. */
+    default CompletableFuture<CommandResult> proposeWithNext(Command command) {
+        return propose(command);
+    }
+
     /**
      * Waits until this member's replica shows every command acknowledged to anybody before this call. All reads that wait
      * at one moment share one round.

@@ -36,7 +36,8 @@ class ProposerTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final FakeLink link = new FakeLink();
-    private final Proposer proposer = new Proposer(CLIENT, link, TIMEOUT, nanos::get, Runnable::run,
+    private final Proposer proposer = new Proposer(CLIENT, link, Proposer.MAX_IN_FLIGHT, TIMEOUT, nanos::get,
+            Runnable::run,
             new LogMetrics(new SimpleMeterRegistry()));
 
     @Test
@@ -49,6 +50,26 @@ class ProposerTest {
         assertThat(batch.clientId()).isEqualTo(CLIENT);
         assertThat(batch.commands()).containsExactly(put("a"));
         assertThat(result).isNotDone();
+    }
+
+    @Test
+    void sendsWhatWaitsForTheNextCommandInOneBatchWithIt() {
+        proposer.connect();
+
+        proposer.proposeWithNext(put("a"));
+        proposer.propose(put("b"));
+
+        assertThat(link.onlySession().onlyBatch().commands()).containsExactly(put("a"), put("b"));
+    }
+
+    @Test
+    void sendsItAtTheNextTickWhenNoCommandFollows() {
+        proposer.connect();
+        proposer.proposeWithNext(put("a"));
+
+        proposer.tick();
+
+        assertThat(link.onlySession().onlyBatch().commands()).containsExactly(put("a"));
     }
 
     @Test
