@@ -1,12 +1,16 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what this member's replica shows, for metrics, and says in the log which services are protected. Counting reads all
- * of it, so it is done now and then: {@link #count} is to be called by one thread.
+ * Counts what this member's replica shows, for metrics, and says in the log which services are protected. It reads only the
+ * services that have changed since the last count. {@link #count} is to be called by one thread, now and then.
  */
 public final class RegistryCensus {
     private static final Logger log = LoggerFactory.getLogger(RegistryCensus.class);
 
     private final Store store;
     private volatile Counts counts = new Counts(0, 0, 0, Map.of(), Set.of());
+    private final Map<ServiceKey, OfService> services = new HashMap<>();
     private @Nullable Revision counted;
 
     /**
@@ -51,43 +56,79 @@ public final class RegistryCensus {
     private record Counts(int services, int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
             Set<ServiceKey> protectedServices) {}
 
-    /** Counts anew, unless all is as it was. */
+    private record OfService(int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
+            boolean isProtected) {}
+
+    /** Brings the numbers up to date. */
     public void count() {
         ReadView view = store.view();
-        Revision last = counted;
-        if (last == null || !view.isUnchanged(RegistryKeys.all(), last)) {
-            count(view);
+        RegistryView registry = new RegistryView(view);
+        Set<ServiceKey> changed = changedSinceTheLastCount(view);
+        counted = null;
+        if (changed == null) {
+            services.clear();
+            registry.forEachService(this::note);
+        } else {
+            changed.forEach(service -> note(registry.service(service)));
         }
         counted = view.revision();
+        if (changed == null || !changed.isEmpty()) {
+            sumUp();
+        }
     }
 
-    private void count(ReadView view) {
+    /** Returns null if that is not known. */
+    private @Nullable Set<ServiceKey> changedSinceTheLastCount(ReadView view) {
+        Revision last = counted;
+        if (last == null) {
+            return null;
+        }
+        Set<ServiceKey> changed = new HashSet<>();
+        try (ChangeCursor cursor = store.cursor(List.of(RegistryKeys.all()), last, () -> {})) {
+            while (view.revision().isAfter(cursor.position())) {
+                cursor.read(view.revision().value(), (_, events) -> {
+                    events.forEach(event -> changed.add(RegistryKeys.service(event.key())));
+                    return true;
+                });
+            }
+            return changed;
+        } catch (RevisionCompactedException e) {
+            return null;
+        }
+    }
+
+    private void note(RegisteredService service) {
+        if (!service.exists()) {
+            services.remove(service.key());
+            return;
+        }
+        Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
+        service.instances().forEach(instance -> instances.merge(instance.status(), 1, Integer::sum));
+        int flapping = (int) service.instances().stream().filter(RegisteredInstance::isFlapping).count();
+        int addresses = (int) service.instances().stream().map(instance -> instance.registration().endpoint())
+                .map(endpoint -> endpoint.host() + ' ' + endpoint.port()).distinct().count();
+        Protection protection = service.protection();
+        if (protection.isActive() && !counts.protectedServices().contains(service.key())) {
+            log.warn("Service {} is protected: {} of {} instances are healthy, less than {} of them;"
+                    + " callers are given all", service.key(), protection.healthy(), protection.serving(),
+                    protection.threshold());
+        }
+        services.put(service.key(),
+                new OfService(flapping, service.instances().size() - addresses, instances, protection.isActive()));
+    }
+
+    private void sumUp() {
         Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
         Set<ServiceKey> protectedServices = new HashSet<>();
-        int[] services = new int[1];
-        int[] flapping = new int[1];
-        int[] duplicates = new int[1];
-        new RegistryView(view).forEachService(service -> {
-            services[0]++;
-            service.instances().forEach(instance -> {
-                instances.merge(instance.status(), 1, Integer::sum);
-                flapping[0] += instance.isFlapping() ? 1 : 0;
-            });
-            duplicates[0] += service.instances().size() - (int) service.instances().stream()
-                    .map(instance -> instance.registration().endpoint())
-                    .map(endpoint -> endpoint.host() + ' ' + endpoint.port()).distinct().count();
-            Protection protection = service.protection();
-            if (protection.isActive()) {
-                protectedServices.add(service.key());
-                if (!counts.protectedServices().contains(service.key())) {
-                    log.warn("Service {} is protected: {} of {} instances are healthy, less than {} of them;"
-                            + " callers are given all", service.key(), protection.healthy(), protection.serving(),
-                            protection.threshold());
-                }
+        services.forEach((key, service) -> {
+            service.instances().forEach((status, count) -> instances.merge(status, count, Integer::sum));
+            if (service.isProtected()) {
+                protectedServices.add(key);
             }
         });
         counts.protectedServices().stream().filter(service -> !protectedServices.contains(service))
                 .forEach(service -> log.info("Service {} is protected no longer", service));
-        counts = new Counts(services[0], flapping[0], duplicates[0], instances, protectedServices);
+        counts = new Counts(services.size(), services.values().stream().mapToInt(OfService::flapping).sum(),
+                services.values().stream().mapToInt(OfService::duplicates).sum(), instances, protectedServices);
     }
 }

@@ -7,6 +7,8 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,28 @@ class RegistryCensusTest {
         census.count();
         assertThat(gauge("roster.registry.services.protected")).isZero();
         assertThat(instances("down")).isZero();
+    }
+
+    @Test
+    void followsServicesThatComeAndGoAlsoWhereTheHistoryIsCut() {
+        register("a", "stays", "i1", InstanceStatus.UP);
+        for (boolean cut : List.of(false, true)) {
+            register("a", "goes", "i1", InstanceStatus.DOWN);
+            census.count();
+            assertThat(gauge("roster.registry.services")).isEqualTo(2);
+
+            catalog.deregister(EDITOR, new InstanceKey(key("a", "goes"), new InstanceId("i1")));
+            register("a", "stays", "i2", InstanceStatus.UP);
+            if (cut) {
+                Outcome.await(local.store.compact(new Compact(local.store.view().revision())));
+            }
+            census.count();
+
+            assertThat(gauge("roster.registry.services")).isEqualTo(1);
+            assertThat(gauge("roster.registry.instances.duplicate")).isEqualTo(1);
+            assertThat(instances("up")).isEqualTo(2);
+            assertThat(instances("down")).isZero();
+        }
     }
 
     @Test
