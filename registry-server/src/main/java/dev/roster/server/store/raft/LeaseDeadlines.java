@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -20,6 +20,9 @@ import java.util.function.Predicate;
  */
 final class LeaseDeadlines {
 
+    /** After so long leases are counted in any case, to know how many are punctual. */
+    private static final Duration MAX_CALM = Duration.ofSeconds(10);
+
     private final ConcurrentHashMap<LeaseId, Deadline> deadlines = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
     private final Predicate<LeaseId> punctual;
@@ -29,9 +32,13 @@ final class LeaseDeadlines {
 
     /**
      * Until then no lease that was there at the last count can be overdue, and none is ending; a hundred thousand need not be
-     * counted ten times a second. Never further away than the shortest time to live, so that a new lease may be passed over.
+     * counted ten times a second.
      */
     private volatile long calmUntil;
+
+    /** A lease that began after the last count cannot be overdue before the shortest time to live has passed since. */
+    private volatile long countedAt;
+    private final AtomicLong shortestTtlNanos = new AtomicLong(MAX_CALM.toNanos());
 
     /**
      * Makes an empty table.
@@ -67,6 +74,7 @@ final class LeaseDeadlines {
 
     /** Gives a lease a full period from now. */
     void start(LeaseId id, Duration ttl) {
+        shortestTtlNanos.accumulateAndGet(ttl.toNanos(), Math::min);
         deadlines.put(id, new Deadline(nanoTime.getAsLong() + ttl.toNanos(), ttl, false));
     }
 
@@ -107,7 +115,7 @@ final class LeaseDeadlines {
     /** Counts the leases. */
     Census census() {
         long now = nanoTime.getAsLong();
-        if (now - calmUntil < 0) {
+        if (now - calmUntil < 0 && now - countedAt < shortestTtlNanos.get()) {
             return new Census(Math.max(0, deadlines.size() - punctualCounted), 0, 0);
         }
         int live = 0;
@@ -115,7 +123,7 @@ final class LeaseDeadlines {
         int punctualLive = 0;
         int punctualOverdue = 0;
         boolean ending = false;
-        long next = now + GrantLease.MIN_TTL.toNanos();
+        long next = now + MAX_CALM.toNanos();
         for (var entry : deadlines.entrySet()) {
             Deadline deadline = entry.getValue();
             if (deadline.ending) {
@@ -132,9 +140,8 @@ final class LeaseDeadlines {
                 next = deadline.nanos;
             }
         }
-        if (!ending && overdue == 0) {
-            calmUntil = next;
-        }
+        calmUntil = !ending && overdue == 0 ? next : now;
+        countedAt = now;
         punctualCounted = punctualLive;
         return new Census(live - punctualLive, overdue - punctualOverdue, punctualOverdue);
     }

@@ -33,6 +33,17 @@ class LeaseDeadlinesTest {
     }
 
     @Test
+    void countsAShortLeaseThatBeganWhileNothingCouldBeOverdue() {
+        deadlines.start(A, Duration.ofHours(1));
+        assertThat(deadlines.census().overdue()).isZero();
+
+        deadlines.start(B, Duration.ofSeconds(2));
+        pass(Duration.ofSeconds(2));
+
+        assertThat(deadlines.census()).isEqualTo(new LeaseDeadlines.Census(2, 1, 0));
+    }
+
+    @Test
     void givesAFullPeriodFromEachKeepAlive() {
         deadlines.start(A, TTL);
         pass(Duration.ofSeconds(9));
