@@ -25,12 +25,15 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Watch;
 import dev.roster.server.store.Watch.WatchListener;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows services, configuration and keys together, as they are at one revision and as they change from there. Following from the
@@ -43,6 +46,7 @@ public final class ChangeFeed {
 
     private final Store store;
     private final Reauthorization reauthorization;
+    private final SharedChanges shared = new SharedChanges();
 
     /** Makes the feed. */
     public ChangeFeed(Store store, Reauthorization reauthorization) {
@@ -100,7 +104,7 @@ public final class ChangeFeed {
         interest.keys().forEach(keys -> ranges.add(keys.tree().stored(keys.range())));
         List<Tree> trees = interest.keys().stream().map(KeyInterest::tree).distinct().toList();
         trees.forEach(tree -> tree.checkKept(store.view(), after));
-        Guard guard = new Guard(new Decoder(listener, interest.client(), trees, store::view), conditions,
+        Guard guard = new Guard(new Decoder(listener, interest.client(), trees, store::view, shared), conditions,
                 () -> reauthorization.holds(caller), listener::onDismissed);
         Watch watch = store.watch(ranges, new Revision(after), guard);
         try {
@@ -136,7 +140,8 @@ public final class ChangeFeed {
 
         @Override
         public void onEvents(Revision revision, List<KeyEvent> events) {
-            if (!over && events.stream().anyMatch(this::isCondition) && !holds.getAsBoolean()) {
+            if (!over && !conditions.isEmpty() && events.stream().anyMatch(this::isCondition)
+                    && !holds.getAsBoolean()) {
                 over = true;
                 dismissed.run();
             }
@@ -176,21 +181,61 @@ public final class ChangeFeed {
         }
     }
 
+    /**
+     * What was decoded last, for the others who follow the same. It is held weakly, so it takes no memory that is needed. Thread-safe.
+     */
+    private static final class SharedChanges {
+        /** More revisions than one watch is told in a row. */
+        private static final int SLOTS = 256;
+
+        private final AtomicReferenceArray<@Nullable WeakReference<Decoded>> slots = new AtomicReferenceArray<>(SLOTS);
+
+        private record Decoded(List<KeyEvent> events, Change change) {}
+
+        @Nullable
+        Change find(Revision revision, List<KeyEvent> events) {
+            WeakReference<Decoded> slot = slots.get((int) (revision.value() % SLOTS));
+            Decoded last = slot == null ? null : slot.get();
+            return last != null && last.change.revision() == revision.value() && last.events.equals(events)
+                    ? last.change
+                    : null;
+        }
+
+        void keep(List<KeyEvent> events, Change change) {
+            slots.set((int) (change.revision() % SLOTS), new WeakReference<>(new Decoded(events, change)));
+        }
+    }
+
     /** Turns changes of keys into those of instances and items. */
-    private record Decoder(ChangeListener listener, GrayClient client, List<Tree> trees, Supplier<ReadView> view)
+    private record Decoder(ChangeListener listener, GrayClient client, List<Tree> trees, Supplier<ReadView> view,
+            SharedChanges shared)
             implements
                 WatchListener {
         @Override
         public void onEvents(Revision revision, List<KeyEvent> events) {
+            Change known = trees.isEmpty() ? shared.find(revision, events) : null;
+            Change change = known == null ? decode(revision, events) : known;
+            if (change != null) {
+                listener.onChange(change);
+            }
+        }
+
+        private @Nullable Change decode(Revision revision, List<KeyEvent> events) {
             List<ServiceEvent> services = events.stream().map(RegistryChanges::decodeService)
                     .flatMap(Optional::stream).toList();
             List<InstanceEvent> instances = events.stream().map(RegistryChanges::decodeInstance)
                     .flatMap(Optional::stream).toList();
             List<ItemStatus> items = items(events);
             List<KeyChange> keys = trees.isEmpty() ? List.of() : events.stream().flatMap(this::keyChange).toList();
-            if (!services.isEmpty() || !instances.isEmpty() || !items.isEmpty() || !keys.isEmpty()) {
-                listener.onChange(new Change(revision.value(), services, instances, items, keys));
+            if (services.isEmpty() && instances.isEmpty() && items.isEmpty() && keys.isEmpty()) {
+                return null;
             }
+            Change change = new Change(revision.value(), services, instances, items, keys);
+            // What a gray release means depends on who follows it.
+            if (trees.isEmpty() && events.stream().noneMatch(event -> GrayChanges.item(event).isPresent())) {
+                shared.keep(events, change);
+            }
+            return change;
         }
 
         private Stream<KeyChange> keyChange(KeyEvent event) {

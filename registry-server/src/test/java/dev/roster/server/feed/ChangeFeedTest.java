@@ -136,6 +136,25 @@ class ChangeFeedTest {
     }
 
     @Test
+    void tellsEachFollowerItsOwnPartOfARevision() {
+        register("a", "i1");
+        register("b", "i1");
+        long before = local.revision();
+        List<List<String>> followed = List.of(List.of("a"), List.of("b"), List.of("a", "b"), List.of("a"));
+        local.pass(TTL);
+
+        for (List<String> names : followed) {
+            Heard follower = new Heard();
+            feed.follow(READER, new Interest(names.stream().map(name -> service(name)).toList(), List.of()), before,
+                    follower);
+
+            Awaitility.await("the change").until(() -> !follower.changes.isEmpty());
+            assertThat(follower.changes.remove().instances()).map(event -> event.key().service().name().value())
+                    .containsExactlyInAnyOrderElementsOf(names);
+        }
+    }
+
+    @Test
     void showsServicesAndItemsAtOneRevisionAndInTheOrderAskedFor() {
         register("b", "i1");
         publish("x", "1", 0);

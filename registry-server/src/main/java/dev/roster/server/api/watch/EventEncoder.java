@@ -59,6 +59,11 @@ final class EventEncoder {
     private final Cache<Content, byte[]> changes = Caffeine.newBuilder().maximumWeight(MAX_KEPT_BYTES)
             .weigher((Content content, byte[] event) -> content.weight(event)).build();
 
+    private volatile @Nullable Written last;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Written(Change change, byte[] event) {}
+
     private record ItemVersion(ItemKey item, long version) {
         static ItemVersion of(ItemStatus status) {
             Release release = status.release();
@@ -107,10 +112,25 @@ final class EventEncoder {
     }
 
     byte[] change(Change change, SecretsAccess access) {
+        if (change.items().isEmpty() && change.keys().isEmpty()) {
+            return sameForAll(change, access);
+        }
         return hasTooManyKeys(change)
                 ? change(new Change(change.revision(), change.services(), change.instances(), change.items()), access,
                         change.keys().size())
                 : change(change, access, null);
+    }
+
+    /** Streams are told one after another, and are given the very same change: most need not look into the cache. */
+    @SuppressWarnings("ReferenceEquality")
+    private byte[] sameForAll(Change change, SecretsAccess access) {
+        Written before = last;
+        if (before != null && before.change == change) {
+            return before.event;
+        }
+        byte[] event = change(change, access, null);
+        last = new Written(change, event);
+        return event;
     }
 
     private static boolean hasTooManyKeys(Change change) {
