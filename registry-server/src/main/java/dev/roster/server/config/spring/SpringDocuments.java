@@ -33,13 +33,16 @@ import org.springframework.core.io.ByteArrayResource;
 public record SpringDocuments(List<SpringDocument> documents, boolean complete, @Nullable DocumentFlaw flaw) {
     private static final SpringDocuments NONE = new SpringDocuments(List.of(), true, null);
 
+    /** Without aliases, the names in such a text take a megabyte or two at most. */
+    private static final int SHORT_CHARACTERS = 4096;
+
     public SpringDocuments {
         documents = List.copyOf(documents);
     }
 
     /** Loads a text. */
     public static SpringDocuments load(DocumentFormat format, String content) {
-        if (format != DocumentFormat.YAML && format != DocumentFormat.PROPERTIES && format != DocumentFormat.JSON) {
+        if (!hasProperties(format)) {
             return NONE;
         }
         try {
@@ -53,6 +56,26 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
                     .orElseGet(() -> new DocumentFlaw(1, 1,
                             "found what Spring Boot cannot read: no application starts with it", "another document")));
         }
+    }
+
+    /**
+     * Tells whether Spring Boot reads a text and finds no conditions in it, if one parse can tell: it is short, and has no alias. False
+     * says nothing.
+     */
+    static boolean isPlainlyReadable(DocumentFormat format, String content) {
+        if (!hasProperties(format) || content.length() > SHORT_CHARACTERS || content.contains("*")) {
+            return false;
+        }
+        try {
+            return loaded(format, content).stream().flatMap(values -> values.keySet().stream())
+                    .noneMatch(SpringDocument::isTelling);
+        } catch (IOException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    private static boolean hasProperties(DocumentFormat format) {
+        return format == DocumentFormat.YAML || format == DocumentFormat.PROPERTIES || format == DocumentFormat.JSON;
     }
 
     /** Returns how many properties there are. */

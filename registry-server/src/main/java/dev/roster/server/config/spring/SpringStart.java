@@ -91,6 +91,9 @@ public final class SpringStart {
      * @param content what its format allows
      */
     public static Optional<DocumentFlaw> firstFlaw(DocumentFormat format, String content) {
+        if (SpringDocuments.isPlainlyReadable(format, content)) {
+            return Optional.empty();
+        }
         SpringDocuments text = SpringDocuments.load(format, content);
         if (text.flaw() != null) {
             return Optional.of(text.flaw());
