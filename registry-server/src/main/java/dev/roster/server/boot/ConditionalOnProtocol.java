@@ -28,7 +28,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             List<Protocol> wanted = List.of(
                     metadata.getAnnotations().get(ConditionalOnProtocol.class).getEnumArray("value", Protocol.class));
-            return ProtocolProperties.of(context.getEnvironment()).protocols().keySet().stream()
+            return ProtocolProperties.enabledIn(context.getEnvironment()).stream()
                     .anyMatch(protocol -> wanted.isEmpty() || wanted.contains(protocol));
         }
     }

@@ -32,6 +32,7 @@ public class RosterServer {
             System.exit(new OperatorCommand(System.out, System.err).run(args));
         }
         builder().run(args);
+        StartGarbage.dropSoon();
     }
 
     /** Returns the server, ready to be run with further settings by whoever embeds it. */

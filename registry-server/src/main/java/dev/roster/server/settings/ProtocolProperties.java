@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
@@ -114,6 +115,12 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
     /** Reads them before there are beans. */
     public static ProtocolProperties of(Environment environment) {
         return Binder.get(environment).bindOrCreate("roster.protocol", ProtocolProperties.class);
+    }
+
+    /** Reads which protocols are switched on, and nothing else: the start asks some twenty times. */
+    public static List<Protocol> enabledIn(Environment environment) {
+        return Binder.get(environment).bind("roster.protocol.enabled", Bindable.listOf(String.class))
+                .orElseGet(List::of).stream().filter(name -> !name.isBlank()).map(ProtocolProperties::named).toList();
     }
 
     /**
