@@ -10,6 +10,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +106,11 @@ final class BodyPace extends Handler.Wrapper {
             endTurn();
             asked = System.nanoTime();
             connection.setIdleTimeout(MAX_SILENCE_MILLIS);
-            super.demand(() -> {
+            super.demand(Invocable.from(Invocable.getInvocationType(whenThere), () -> {
                 waited += System.nanoTime() - asked;
                 connection.setIdleTimeout(idleMillis);
                 whenThere.run();
-            });
+            }));
         }
 
         @Override

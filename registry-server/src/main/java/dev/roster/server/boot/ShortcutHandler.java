@@ -1,18 +1,25 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.web.Shortcut.QuickAnswer;
+import dev.roster.server.web.Shortcut.QuickChange;
 import dev.roster.server.web.Shortcut.QuickRequest;
 import dev.roster.server.web.Shortcuts;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.http.Outcome;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -21,74 +28,99 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers requests by {@link Shortcuts} before they become those of a servlet, with all its filters. They are counted and timed by
- * the same meters as all others: one whose meter is not there yet, because none of its kind was answered by a handler, is left to
- * the handler.
+ * the same meters as all others, so the very first request is left to Spring, which shows their tags.
  */
 final class ShortcutHandler extends Handler.Wrapper {
     private static final String METER = "http.server.requests";
 
     private final Supplier<Shortcuts> shortcuts;
     private final Supplier<MeterRegistry> meters;
+    private final Predicate<String> servedHost;
     private final ConcurrentHashMap<Kind, Timer> timers = new ConcurrentHashMap<>();
+    private volatile @Nullable Tags tags;
 
-    /** Makes it; both are asked for when requests come, since the server that has this handler is made before them. */
-    ShortcutHandler(Handler rest, Supplier<Shortcuts> shortcuts, Supplier<MeterRegistry> meters) {
+    /**
+     * Makes it. The suppliers are asked when requests come, since the server that has this handler is made before them.
+     *
+     * @param servedHost tells the names of this server under which a change may go the short way
+     */
+    ShortcutHandler(Handler rest, Supplier<Shortcuts> shortcuts, Supplier<MeterRegistry> meters,
+            Predicate<String> servedHost) {
         super(rest);
         this.shortcuts = shortcuts;
         this.meters = meters;
+        this.servedHost = servedHost;
     }
 
-    private record Kind(String pattern, int status) {}
+    private record Kind(String method, String pattern, int status) {}
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        QuickAnswer answer = isPlain(request)
-                ? shortcuts.get().find(new Asked(request), Request.getRemoteAddr(request), request.isSecure())
-                : null;
-        Timer timer = answer == null ? null : timer(new Kind(answer.pattern(), answer.status()));
-        if (answer == null || timer == null) {
-            return super.handle(request, response, callback);
+        Asked asked = new Asked(request);
+        Tags model = tagsOfSpring();
+        QuickAnswer answer = model == null ? null : answer(asked);
+        if (model == null || answer == null) {
+            return super.handle(asked.unread(), response, callback);
         }
         response.setStatus(answer.status());
         HttpFields.Mutable headers = response.getHeaders();
         answer.headers().forEach(header -> headers.add(header.name(), header.value()));
-        response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback,
-                () -> timer.record(System.nanoTime() - request.getBeginNanoTime(), TimeUnit.NANOSECONDS)));
+        Timer timer = timer(model, new Kind(request.getMethod(), answer.pattern(), answer.status()));
+        response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback.getInvocationType(), () -> {
+            timer.record(System.nanoTime() - request.getBeginNanoTime(), TimeUnit.NANOSECONDS);
+            // A refusal comes before the body is read, and a connection that closes meanwhile may take it along.
+            Content.Source.consumeAll(request, callback);
+        }, callback::failed));
         return true;
     }
 
-    private static boolean isPlain(Request request) {
+    private @Nullable QuickAnswer answer(Asked asked) {
+        Request request = asked.request;
         HttpFields headers = request.getHeaders();
-        return HttpMethod.GET.is(request.getMethod()) && !headers.contains(HttpHeader.CONTENT_LENGTH)
-                && !headers.contains(HttpHeader.TRANSFER_ENCODING);
+        if (headers.contains(HttpHeader.TRANSFER_ENCODING) || headers.contains(HttpHeader.EXPECT)) {
+            return null;
+        }
+        var arrival = new Shortcuts.Arrival(Request.getRemoteAddr(request), request.isSecure(), asked.method(),
+                asked.path());
+        if (HttpMethod.GET.is(request.getMethod())) {
+            return headers.contains(HttpHeader.CONTENT_LENGTH) ? null : shortcuts.get().read(asked, arrival);
+        }
+        return request.getHttpURI().getQuery() == null && servedHost.test(Request.getServerName(request))
+                ? shortcuts.get().change(asked, arrival)
+                : null;
     }
 
-    private @Nullable Timer timer(Kind kind) {
-        Timer known = timers.get(kind);
-        if (known != null) {
-            return known;
+    /** Returns the tags that Spring gives to its own meters, null until it has answered a request. */
+    private @Nullable Tags tagsOfSpring() {
+        if (tags == null) {
+            Timer model = meters.get().find(METER).tag("exception", "none").timer();
+            if (model != null) {
+                tags = Tags.of(model.getId().getTags());
+            }
         }
-        Timer found = meters.get().find(METER).tag("method", "GET").tag("uri", kind.pattern)
-                .tag("status", Integer.toString(kind.status)).timer();
-        if (found != null) {
-            timers.put(kind, found);
-        }
-        return found;
+        return tags;
     }
 
-    private static final class Asked implements QuickRequest {
+    private Timer timer(Tags model, Kind kind) {
+        return timers.computeIfAbsent(kind, _ -> meters.get().timer(METER,
+                model.and("method", kind.method, "uri", kind.pattern, "status", Integer.toString(kind.status))
+                        .and(Outcome.forStatus(kind.status).asTag())));
+    }
+
+    /** A request as shortcuts see it. For one thread. */
+    private static final class Asked implements QuickChange {
         private final Request request;
-        private final String words;
+        /** What reading the body has brought, null while it is unread. */
+        private Content.@Nullable Chunk body;
 
         Asked(Request request) {
             this.request = request;
-            this.words = QuickRequest.words(request.getHeaders().get(HttpHeader.HOST), request.getHttpURI().getPath(),
-                    request.getHttpURI().getQuery());
         }
 
         @Override
         public String words() {
-            return words;
+            return QuickRequest.words(request.getHeaders().get(HttpHeader.HOST), path(),
+                    request.getHttpURI().getQuery());
         }
 
         @Override
@@ -99,6 +131,48 @@ final class ShortcutHandler extends Handler.Wrapper {
         @Override
         public @Nullable String header(String name) {
             return request.getHeaders().get(name);
+        }
+
+        @Override
+        public String method() {
+            return request.getMethod();
+        }
+
+        @Override
+        public String path() {
+            return request.getHttpURI().getPath();
+        }
+
+        @Override
+        public long length() {
+            // Without a length HTTP/1.1 has no body, but HTTP/2 may.
+            boolean isEmpty = request.getLength() < 0
+                    && request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1;
+            return isEmpty ? 0 : request.getLength();
+        }
+
+        @Override
+        public byte @Nullable [] readBody() {
+            try {
+                byte[] bytes = Content.Source.asInputStream(request).readNBytes((int) length());
+                body = Content.Chunk.from(ByteBuffer.wrap(bytes), true);
+                return bytes;
+            } catch (IOException | RuntimeException e) {
+                body = Content.Chunk.from(e, true);
+                return null;
+            }
+        }
+
+        /** Returns the request for the next handler, which finds the body, or the failure to read it, as it was here. */
+        Request unread() {
+            return body == null ? request : new Request.Wrapper(request) {
+                @Override
+                public Content.@Nullable Chunk read() {
+                    Content.Chunk next = body;
+                    body = Content.Chunk.next(next);
+                    return next;
+                }
+            };
         }
     }
 }

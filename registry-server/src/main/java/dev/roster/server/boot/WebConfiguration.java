@@ -6,6 +6,7 @@ import dev.roster.server.security.Quotas;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.web.ApiSecurity;
 import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.ProblemWriter;
 import dev.roster.server.web.RevisionSource;
@@ -14,6 +15,8 @@ import dev.roster.server.web.Shortcuts;
 import dev.roster.server.web.StrictJson;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.ServerConnector;
@@ -28,6 +31,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Connects the plumbing of the edges with Jetty, Jackson and the store. */
@@ -116,12 +121,18 @@ class WebConfiguration {
                 .addServerCustomizers(server -> server.setErrorHandler(new JettyProblems(problems)));
     }
 
+    /** Below a context path, or where a filter says who calls, all changes go the long way. */
     @Bean
-    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> jettyShortcuts(ObjectProvider<Shortcuts> shortcuts,
-            ObjectProvider<MeterRegistry> meters) {
-        return factory -> factory.addServerCustomizers(
-                server -> server.setHandler(new ShortcutHandler(
-                        new BodyPace(server.getHandler(), Runtime.getRuntime().availableProcessors()),
-                        SingletonSupplier.of(shortcuts::getObject), SingletonSupplier.of(meters::getObject))));
+    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> jettyHandlers(ObjectProvider<Shortcuts> shortcuts,
+            ObjectProvider<MeterRegistry> meters, RosterProperties properties, ServerProperties settings,
+            Environment environment) {
+        boolean isPlain = !StringUtils.hasText(settings.getServlet().getContextPath())
+                && Stream.of("server.forward-headers-strategy", "server.request.header.forwarded.strategy")
+                        .map(environment::getProperty).noneMatch("framework"::equalsIgnoreCase);
+        Predicate<String> servedHost = properties.security().enabled() ? _ -> true : ApiSecurity.localNames()::contains;
+        return factory -> factory.addServerCustomizers(server -> server.setHandler(new BodyPace(
+                new ShortcutHandler(server.getHandler(), SingletonSupplier.of(shortcuts::getObject),
+                        SingletonSupplier.of(meters::getObject), isPlain ? servedHost : _ -> false),
+                Runtime.getRuntime().availableProcessors())));
     }
 }

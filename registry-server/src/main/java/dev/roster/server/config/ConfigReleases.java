@@ -15,6 +15,7 @@ import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
@@ -66,6 +67,9 @@ public final class ConfigReleases {
      */
     public static final int MAX_HISTORY = 100;
 
+    /** Longest document that is parsed in some tenths of a millisecond. */
+    private static final int LIGHT_CHARACTERS = 2048;
+
     /** Items that a line of the log names. */
     private static final int MAX_NAMED = 10;
 
@@ -114,6 +118,21 @@ public final class ConfigReleases {
      */
     public Published publish(Caller caller, ItemKey item, Publication publication, Expectation expected) {
         return apply(caller, new ItemChange.Publish(item, publication, expected));
+    }
+
+    /**
+     * Tells whether publishing a document surely takes no longer than other requests do. It is short and cannot unfold, has no secrets,
+     * is checked against no schema, and goes to no repository.
+     */
+    public boolean isLight(ItemKey item, String content) {
+        // An asterisk may be an alias of YAML, and Spring Boot is run for each of several documents.
+        if (content.length() > LIGHT_CHARACTERS || content.contains("*") || content.contains("---")
+                || SecretText.concerns(content)) {
+            return false;
+        }
+        ReadView view = store.view();
+        return view.find(GitMark.of(item.namespace())).isEmpty()
+                && !new DocumentChecks(view).hasRulesFor(item.namespace(), item.name().value());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.roster.server.web;
 
-import dev.roster.server.heavy.HeavyWork;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.TokenUses;
 import java.util.List;
@@ -18,18 +17,16 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     private final AuditLog audit;
     private final TokenUses uses;
-    private final CallerQuota requests;
-    private final NamespaceLoad load;
-    private final HeavyWork work;
+    private final Shares shares;
+    private final HeavyCalls work;
     private final CatchUp catchUp;
 
-    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyWork work, CatchUp catchUp) {
+    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyCalls work, CatchUp catchUp) {
         this.catchUp = catchUp;
         this.uses = uses;
         this.work = work;
         this.audit = audit;
-        this.requests = shares.callerRequests();
-        this.load = shares.namespaceRequests();
+        this.shares = shares;
     }
 
     @Override
@@ -44,7 +41,7 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(new ShareInterceptor(requests, load)).addPathPatterns("/api/**");
+        registry.addInterceptor(new ShareInterceptor(shares)).addPathPatterns("/api/**");
         // Operators ask a member that does not catch up what it knows of the cluster.
         registry.addInterceptor(catchUp.ofReads()).addPathPatterns("/api/**").excludePathPatterns("/api/v1/cluster",
                 "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");

@@ -1,6 +1,9 @@
 package dev.roster.server.web;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.web.servlet.HandlerMapping;
 
 /** Tells the paths for programs, whose errors are problem documents, from those for people. */
 public final class ApiPaths {
@@ -18,6 +21,15 @@ public final class ApiPaths {
     /** Tells whether errors at a path are answered by problem documents, whatever media type the request accepts. */
     public static boolean isForPrograms(String path) {
         return isBelow(path, "/api") || isBelow(path, "/actuator");
+    }
+
+    /** Returns the variables of the path of a request whose handler was found, by name. */
+    static Map<String, String> variables(HttpServletRequest request) {
+        Map<String, String> variables = new TreeMap<>();
+        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> found) {
+            found.forEach((name, value) -> variables.put(String.valueOf(name), String.valueOf(value)));
+        }
+        return variables;
     }
 
     private static boolean isBelow(String path, String root) {

@@ -2,16 +2,16 @@ package dev.roster.server.web;
 
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Caller;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.lang.reflect.Method;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.HandlerMapping;
 
 /**
  * Writes calls of {@link Audited} handlers to the audit log, with what came of them, and says of {@link NotAudited} ones that
@@ -24,17 +24,27 @@ final class AuditInterceptor implements HandlerInterceptor {
         this.audit = audit;
     }
 
-    /** So that what the handler changes is stored with its entry. */
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        Audited audited = handler instanceof HandlerMethod method ? method.getMethodAnnotation(Audited.class) : null;
-        if (audited != null) {
-            CallerAuthentication.current().ifPresent(caller -> AuditContext.begin(caller, audited.value(),
-                    target(request), MDC.get("requestId")));
-        } else if (handler instanceof HandlerMethod method && method.hasMethodAnnotation(NotAudited.class)) {
-            AuditContext.beginWithoutEntry();
+        if (handler instanceof HandlerMethod method) {
+            begin(method.getMethod(), CallerAuthentication.current().orElse(null), ApiPaths.variables(request));
         }
         return true;
+    }
+
+    /**
+     * Says for whom this thread calls a handler, so that what that changes is stored with its entry.
+     *
+     * @param caller null if nobody is known
+     * @param target the variables of the path
+     */
+    static void begin(Method handler, @Nullable Caller caller, Map<String, String> target) {
+        Audited audited = handler.getAnnotation(Audited.class);
+        if (audited != null && caller != null) {
+            AuditContext.begin(caller, audited.value(), target, MDC.get(RequestIdFilter.MDC_KEY));
+        } else if (handler.isAnnotationPresent(NotAudited.class)) {
+            AuditContext.beginWithoutEntry();
+        }
     }
 
     @Override
@@ -46,13 +56,5 @@ final class AuditInterceptor implements HandlerInterceptor {
             AuditContext.current().ifPresent(act -> audit.record(act, problem == null ? AuditLog.DONE : problem));
         }
         AuditContext.end();
-    }
-
-    private static Map<String, String> target(HttpServletRequest request) {
-        Map<String, String> target = new TreeMap<>();
-        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables) {
-            variables.forEach((name, value) -> target.put(String.valueOf(name), String.valueOf(value)));
-        }
-        return target;
     }
 }

@@ -39,7 +39,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     private static final int MAX_FORM_BYTES = 4 * 1024 * 1024;
 
     /** Texts are kept as they came, as characters of two bytes while they are read, and as what they became. */
-    private static final int WEIGHT_OF_TEXT = 4;
+    static final int WEIGHT_OF_TEXT = 4;
 
     /** Bytes are gathered in pieces and then joined. */
     private static final int WEIGHT_OF_BYTES = 2;

@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.web.Shortcut.QuickRequest;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -24,9 +23,6 @@ public final class KnownRequests<M> {
     /** Longest words that are remembered. */
     private static final int MAX_CHARACTERS = 512;
 
-    /** Parameters that say when to answer, and how fresh the answer must be. */
-    private static final List<String> NOT_AT_ONCE = List.of("wait", "consistency");
-
     /** As {@code If-Match}, a condition that the handler weighs. */
     private static final String MIN_REVISION = "Roster-Min-Revision";
 
@@ -37,17 +33,21 @@ public final class KnownRequests<M> {
      *
      * @param meaning what the handler found out about it
      * @param pattern of the path, as the handler has it
+     * @param namespace the one that the path names, null if it names none
+     * @param linearizable whether the answer must show all that was acknowledged before
      */
-    public record Known<M>(M meaning, String pattern) {}
+    public record Known<M>(M meaning, String pattern, @Nullable String namespace, boolean linearizable) {}
 
-    /** Remembers what a request means that its handler has let through, if such requests are answered at once. */
+    /** Remembers what a request means that its handler has let through, unless it asks to wait for a change. */
     public void remember(HttpServletRequest request, M meaning) {
         String words = QuickRequest.words(request.getHeader(HttpHeaders.HOST), request.getRequestURI(),
                 request.getQueryString());
         if (words.length() <= MAX_CHARACTERS && request.getMethod().equals("GET")
-                && NOT_AT_ONCE.stream().allMatch(name -> request.getParameter(name) == null)) {
+                && request.getParameter("wait") == null) {
             Known<M> meant = new Known<>(meaning,
-                    String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)));
+                    String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)),
+                    ApiPaths.variables(request).get("namespace"),
+                    "linearizable".equals(request.getParameter("consistency")));
             if (!meant.equals(known.getIfPresent(words))) {
                 known.put(words, meant);
             }
@@ -61,12 +61,13 @@ public final class KnownRequests<M> {
     }
 
     private static boolean isUsual(QuickRequest request) {
-        return takesJson(request.header(HttpHeaders.ACCEPT))
+        return takesJson(request)
                 && request.header(MIN_REVISION) == null && request.header(HttpHeaders.IF_MATCH) == null;
     }
 
     /** The usual ways of saying so; others are weighed by the handler. */
-    private static boolean takesJson(@Nullable String accept) {
+    static boolean takesJson(QuickRequest request) {
+        String accept = request.header(HttpHeaders.ACCEPT);
         return accept == null || accept.equals(MediaType.ALL_VALUE) || accept.equals(MediaType.APPLICATION_JSON_VALUE)
                 || accept.startsWith(MediaType.APPLICATION_JSON_VALUE + ",");
     }

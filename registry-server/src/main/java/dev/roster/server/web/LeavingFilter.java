@@ -33,6 +33,11 @@ public final class LeavingFilter extends OncePerRequestFilter {
         this.leaving = leaving;
     }
 
+    /** Tells whether changes are refused. */
+    boolean isLeaving() {
+        return leaving;
+    }
+
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return !leaving || !ApiPaths.isApi(request) || request.getMethod().equals("GET")

@@ -1,11 +1,15 @@
 package dev.roster.server.web;
 
 import dev.roster.api.Problem;
+import dev.roster.server.web.Shortcut.QuickAnswer;
+import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,8 +56,7 @@ public final class ProblemWriter {
             return;
         }
         request.setAttribute(CODE_ATTRIBUTE, kind.code());
-        log.atLevel(kind.level()).setCause(kind.level() == Level.ERROR ? cause : null)
-                .log("{} {} answered {} {}", request.getMethod(), path(request), kind.status(), kind.code());
+        log(kind, cause, request.getMethod(), path(request));
         if (response.isCommitted()) {
             return;
         }
@@ -63,17 +66,40 @@ public final class ProblemWriter {
         response.setContentType(MEDIA_TYPE);
         response.setContentLength(body.length);
         response.setHeader("Cache-Control", "no-store");
-        report.headers().forEach(response::setHeader);
-        Duration retryAfter = report.retryAfter();
-        if (retryAfter != null) {
-            response.setHeader("Retry-After", Long.toString(seconds(retryAfter)));
-        }
-        if (kind == ProblemKind.UNAUTHENTICATED) {
-            response.addHeader("WWW-Authenticate", "Bearer realm=\"roster\"");
-            response.addHeader("WWW-Authenticate", "Basic realm=\"roster\", charset=\"UTF-8\"");
-        }
+        // They replace those that a handler has set before it failed.
+        List<Header> headers = headers(report);
+        headers.forEach(header -> response.setHeader(header.name(), null));
+        headers.forEach(header -> response.addHeader(header.name(), header.value()));
         response.getOutputStream().write(body);
         response.flushBuffer();
+    }
+
+    /** Returns the answer to a request that came the short way, and logs the cause likewise. */
+    QuickAnswer answer(ProblemReport report, Throwable cause, Shortcuts.Arrival request, String pattern,
+            String requestId) {
+        log(report.kind(), cause, request.method(), request.path());
+        List<Header> headers = headers(report);
+        headers.add(new Header("Content-Type", MEDIA_TYPE));
+        return new QuickAnswer(pattern, report.kind().status(), headers, encode(report, request.path(), requestId));
+    }
+
+    private static void log(ProblemKind kind, @Nullable Throwable cause, String method, String path) {
+        log.atLevel(kind.level()).setCause(kind.level() == Level.ERROR ? cause : null).log("{} {} answered {} {}",
+                method, path, kind.status(), kind.code());
+    }
+
+    private static List<Header> headers(ProblemReport report) {
+        List<Header> headers = new ArrayList<>();
+        report.headers().forEach((name, value) -> headers.add(new Header(name, value)));
+        Duration retryAfter = report.retryAfter();
+        if (retryAfter != null) {
+            headers.add(new Header("Retry-After", Long.toString(seconds(retryAfter))));
+        }
+        if (report.kind() == ProblemKind.UNAUTHENTICATED) {
+            headers.add(new Header("WWW-Authenticate", "Bearer realm=\"roster\""));
+            headers.add(new Header("WWW-Authenticate", "Basic realm=\"roster\", charset=\"UTF-8\""));
+        }
+        return headers;
     }
 
     /**

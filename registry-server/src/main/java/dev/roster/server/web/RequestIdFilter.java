@@ -26,7 +26,7 @@ final class RequestIdFilter extends OncePerRequestFilter {
     static final String HEADER = "Request-Id";
 
     private static final String ATTRIBUTE = RequestIdFilter.class.getName();
-    private static final String MDC_KEY = "requestId";
+    static final String MDC_KEY = "requestId";
     private static final Pattern ACCEPTED = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     private final RandomGenerator random;

@@ -8,10 +8,9 @@ import dev.roster.server.security.TokenUses;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.HandlerMapping;
 
 /** Decides, in this one place, whether the role of a caller is enough for a handler. */
 final class RoleInterceptor implements HandlerInterceptor {
@@ -26,7 +25,7 @@ final class RoleInterceptor implements HandlerInterceptor {
         if (handler instanceof HandlerMethod method && !isSpringsOwn(method)) {
             RequiresRole rule = method.getMethodAnnotation(RequiresRole.class);
             if (rule != null) {
-                check(caller(), rule, request);
+                check(caller(), rule, ApiPaths.variables(request).get("namespace"));
             } else if (!method.hasMethodAnnotation(OpenToAll.class)) {
                 throw new IllegalStateException("no role declared for " + method);
             }
@@ -35,9 +34,8 @@ final class RoleInterceptor implements HandlerInterceptor {
     }
 
     /** What the caller may do to one thing is decided by the feature, which knows it; here those are refused who may do nothing of the kind. */
-    private void check(Caller caller, RequiresRole rule, HttpServletRequest request) {
-        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
-                && variables.get("namespace") instanceof String namespace) {
+    void check(Caller caller, RequiresRole rule, @Nullable String namespace) {
+        if (namespace != null) {
             NamespaceName where = new NamespaceName(namespace);
             caller.requireSomewhere(rule.value(), where, null);
             uses.note(caller, rule.value(), where);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers some requests before they reach any filter, which costs several times what bytes cost that are there already. It
  * leaves whatever it is not sure of to the handlers: every request that it answers is one that they would answer in the same way.
- * Must not wait for anything. May be used by any thread.
+ * Waits for nothing but the barrier of a linearizable read. May be used by any thread.
  */
 public interface Shortcut {
 
@@ -15,9 +15,16 @@ public interface Shortcut {
     @Nullable
     Match match(QuickRequest request);
 
-    /** What may answer one request. */
+    /**
+     * What may answer one request.
+     *
+     * @param request what is known of it
+     */
+    record Match(KnownRequests.Known<?> request, Finder answer) {}
+
+    /** Finds the answer to one request. */
     @FunctionalInterface
-    interface Match {
+    interface Finder {
 
         /**
          * Returns the answer, null to leave the request to the handlers.
@@ -29,7 +36,7 @@ public interface Shortcut {
         QuickAnswer find(Caller caller);
     }
 
-    /** A request with method GET and without a body, before anything was made of it. */
+    /** A request before anything was made of it. */
     interface QuickRequest {
 
         /** Returns what is asked for, in {@link #words}. */
@@ -52,16 +59,41 @@ public interface Shortcut {
         }
     }
 
+    /** A request without a query, whose method is not GET. */
+    interface QuickChange extends QuickRequest {
+
+        /** Returns its method. */
+        String method();
+
+        /** Returns its path, as it was sent. */
+        String path();
+
+        /** Returns the bytes of its body, less than 0 if that is not known. */
+        long length();
+
+        /** Waits for its body, whose length is known; null if it does not arrive. To be called once. */
+        byte @Nullable [] readBody();
+    }
+
     /**
      * An answer whose bytes are there already.
      *
      * @param pattern of the path, as the handler has it, by which requests are counted
-     * @param status 200 or 304
-     * @param headers those that are its own, each once
+     * @param headers those that are its own
      * @param body as it goes out; not to be changed
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record QuickAnswer(String pattern, int status, List<Header> headers, byte[] body) {
+
+        /** Tells whether it has a header that is written in just this way. */
+        boolean has(String name) {
+            for (Header header : headers) {
+                if (header.name().equals(name)) {
+                    return true;
+                }
+            }
+            return false;
+        }
 
         /** A header of an answer. */
         public record Header(String name, String value) {}

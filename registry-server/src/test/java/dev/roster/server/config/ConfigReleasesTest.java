@@ -15,12 +15,18 @@ import dev.roster.server.config.ConfigView.HistoryPage;
 import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.check.ApplicationMetadatas;
+import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +47,27 @@ class ConfigReleasesTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    @Test
+    void takesOnlyShortPlainDocumentsWithoutRulesForLight() {
+        assertThat(releases.isLight(ITEM, "a: 1")).isTrue();
+        for (String content : List.of("a: " + "1".repeat(3000), "a: &a [1]\nb: *a", "a: 1\n---\na: 2",
+                "a: '{secret}b'")) {
+            assertThat(releases.isLight(ITEM, content)).as(content).isFalse();
+        }
+
+        Caller admin = Callers.of(Role.ADMIN);
+        new ItemSchemas(local.store).set(admin, ITEM.namespace(), "orders", 0, "{\"type\":\"object\"}");
+        new ApplicationMetadatas(local.store).set(admin, ITEM.namespace(), "billing",
+                "{\"properties\":[{\"name\":\"a.b\"}]}", false, false);
+        assertThat(releases.isLight(ITEM, "a: 1")).as("with a schema").isFalse();
+        assertThat(releases.isLight(item("billing-production"), "a: 1")).as("of an application with metadata")
+                .isFalse();
+        assertThat(releases.isLight(item("other"), "a: 1")).isTrue();
+
+        Outcome.await(local.store.commit(Txn.of(new PutKey(GitMark.of(ITEM.namespace()), Value.EMPTY))));
+        assertThat(releases.isLight(item("other"), "a: 1")).as("in a namespace that follows Git").isFalse();
     }
 
     @Test

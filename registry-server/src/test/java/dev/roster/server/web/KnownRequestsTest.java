@@ -22,7 +22,18 @@ class KnownRequestsTest {
     void findsWhatWasAskedBefore() {
         remember("zone=a");
 
-        assertThat(known.find(AskedRequest.of(PATH, "zone=a"))).isEqualTo(new Known<>("one", PATTERN));
+        assertThat(known.find(AskedRequest.of(PATH, "zone=a"))).isEqualTo(new Known<>("one", PATTERN, null, false));
+    }
+
+    @Test
+    void knowsWhichReadsAreLinearizable() {
+        remember("consistency=linearizable");
+        remember("consistency=local");
+
+        assertThat(known.find(AskedRequest.of(PATH, "consistency=linearizable")))
+                .isEqualTo(new Known<>("one", PATTERN, null, true));
+        assertThat(known.find(AskedRequest.of(PATH, "consistency=local")))
+                .isEqualTo(new Known<>("one", PATTERN, null, false));
     }
 
     @Test
@@ -52,7 +63,7 @@ class KnownRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"wait=PT5S", "consistency=linearizable", "zone=a&wait=PT5S"})
+    @ValueSource(strings = {"wait=PT5S", "consistency=linearizable&wait=PT5S", "zone=a&wait=PT5S"})
     void remembersNothingThatIsNotAnsweredAtOnce(String query) {
         remember(query);
 

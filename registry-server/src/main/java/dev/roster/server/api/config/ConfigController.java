@@ -32,7 +32,9 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
+import dev.roster.server.web.Direct;
 import dev.roster.server.web.Heavy;
+import dev.roster.server.web.HeavyCalls;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
@@ -67,9 +69,11 @@ final class ConfigController {
     private final ReadFence fence;
     private final ShownReleases shown;
     private final DocumentShortcut shortcut;
+    private final HeavyCalls heavy;
 
     ConfigController(ConfigReleases releases, GrayReleases grays, ReadFence fence, ShownReleases shown,
-            DocumentShortcut shortcut) {
+            DocumentShortcut shortcut, HeavyCalls heavy) {
+        this.heavy = heavy;
         this.shortcut = shortcut;
         this.shown = shown;
         this.releases = releases;
@@ -79,13 +83,22 @@ final class ConfigController {
 
     @PutMapping(path = "/{item}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
-    @Heavy
+    @Direct
     @Audited("config.publish")
     ResponseEntity<PublishedConfig> publish(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
-            @RequestBody PublishRequest request) {
+            @RequestBody PublishRequest request) throws Exception {
         ItemKey key = key(namespace, item);
+        String content = request.content();
+        // To change threads would take longer than most documents do.
+        return content != null && releases.isLight(key, content)
+                ? publish(caller, key, ifMatch, ifNoneMatch, request)
+                : heavy.call(caller, () -> publish(caller, key, ifMatch, ifNoneMatch, request));
+    }
+
+    private ResponseEntity<PublishedConfig> publish(Caller caller, ItemKey key, @Nullable String ifMatch,
+            @Nullable String ifNoneMatch, PublishRequest request) {
         Publication publication = ChangeReader.publication("", request.format(), request.content(), request.comment());
         Emergency emergency = Emergency.of(caller, key.namespace(), request.emergency(), 0);
         Published published = VersionTag.publish(ifMatch, ifNoneMatch, current(caller, key),

@@ -8,6 +8,7 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.SharedRelease;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.KnownRequests;
 import dev.roster.server.web.KnownRequests.Known;
@@ -47,6 +48,7 @@ final class DocumentShortcut implements Shortcut {
     private static final byte[] NOTHING = new byte[0];
 
     private final GrayReleases releases;
+    private final ReadFence fence;
     private final JsonMapper json;
     private final KnownRequests<ItemKey> known = new KnownRequests<>();
     private final Cache<ItemKey, Prepared> answers = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
@@ -64,7 +66,8 @@ final class DocumentShortcut implements Shortcut {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Prepared(long since, @Nullable String tag, byte[] body) {}
 
-    DocumentShortcut(GrayReleases releases, JsonMapper json, MeterRegistry meters) {
+    DocumentShortcut(GrayReleases releases, ReadFence fence, JsonMapper json, MeterRegistry meters) {
+        this.fence = fence;
         this.releases = releases;
         this.json = json;
         this.encoded = Counter.builder("roster.config.answers.encoded")
@@ -84,10 +87,17 @@ final class DocumentShortcut implements Shortcut {
     @Override
     public @Nullable Match match(QuickRequest request) {
         Known<ItemKey> meant = known.find(request);
-        return meant == null ? null : caller -> find(caller, meant, request);
+        return meant == null ? null : new Match(meant, caller -> find(caller, meant, request));
     }
 
     private @Nullable QuickAnswer find(Caller caller, Known<ItemKey> meant, QuickRequest request) {
+        if (meant.linearizable()) {
+            // The handler passes a barrier of its own.
+            if (isLeftToHandler(caller, meant.meaning())) {
+                return null;
+            }
+            fence.await(true, 0);
+        }
         SharedRelease release = releases.findShared(caller, meant.meaning()).orElse(null);
         if (release == null) {
             return null;
@@ -106,6 +116,12 @@ final class DocumentShortcut implements Shortcut {
                         prepared.body())
                 : new QuickAnswer(meant.pattern(), HttpServletResponse.SC_NOT_MODIFIED, List.of(revision, version),
                         NOTHING);
+    }
+
+    private boolean isLeftToHandler(Caller caller, ItemKey item) {
+        SharedRelease release = releases.findShared(caller, item).orElse(null);
+        Prepared known = answers.getIfPresent(item);
+        return release == null || (known != null && known.since() == release.since() && known.tag() == null);
     }
 
     private Prepared prepared(ItemKey item, SharedRelease release) {

@@ -14,6 +14,7 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Direct;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.RequiresRole;
@@ -40,6 +41,7 @@ final class HeartbeatController {
 
     @PostMapping(path = "/api/v1/heartbeats", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(value = Role.APPLICATION, anywhere = true)
+    @Direct
     @NotAudited(because = "instances do it all the time")
     HeartbeatResult renew(Caller caller, @RequestBody HeartbeatRequest request) {
         List<HeartbeatRequest.Target> targets = Objects.requireNonNullElse(request.instances(), List.of());
@@ -52,6 +54,7 @@ final class HeartbeatController {
 
     @PutMapping(path = "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/checks/{check}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.APPLICATION)
+    @Direct
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> report(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @PathVariable String check, @RequestBody CheckReportRequest request) {

@@ -14,6 +14,7 @@ import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Direct;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -43,6 +44,7 @@ final class InstanceController {
 
     @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.APPLICATION)
+    @Direct
     @Audited("instance.register")
     ResponseEntity<Instance> register(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody InstanceRegistration registration) {
@@ -55,6 +57,7 @@ final class InstanceController {
 
     @PutMapping("/heartbeat")
     @RequiresRole(Role.APPLICATION)
+    @Direct
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> renew(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
@@ -64,6 +67,7 @@ final class InstanceController {
 
     @DeleteMapping
     @RequiresRole(Role.APPLICATION)
+    @Direct
     @Audited("instance.deregister")
     ResponseEntity<Void> deregister(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {

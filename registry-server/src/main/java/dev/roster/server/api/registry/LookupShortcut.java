@@ -1,6 +1,7 @@
 package dev.roster.server.api.registry;
 
 import dev.roster.server.cluster.ExpiryNotice;
+import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.KnownRequests;
 import dev.roster.server.web.KnownRequests.Known;
@@ -33,10 +34,12 @@ final class LookupShortcut implements Shortcut {
 
     private final PreparedAnswers answers;
     private final ExpiryNotice expiry;
+    private final ReadFence fence;
     /** What requests ask, when the end of leases is not held back. */
     private final KnownRequests<Question> known = new KnownRequests<>();
 
-    LookupShortcut(PreparedAnswers answers, ExpiryNotice expiry) {
+    LookupShortcut(PreparedAnswers answers, ExpiryNotice expiry, ReadFence fence) {
+        this.fence = fence;
         this.answers = answers;
         this.expiry = expiry;
     }
@@ -49,10 +52,11 @@ final class LookupShortcut implements Shortcut {
     @Override
     public @Nullable Match match(QuickRequest request) {
         Known<Question> meant = known.find(request);
-        return meant == null ? null : caller -> find(caller, meant, request);
+        return meant == null ? null : new Match(meant, caller -> find(caller, meant, request));
     }
 
     private @Nullable QuickAnswer find(Caller caller, Known<Question> meant, QuickRequest request) {
+        fence.await(meant.linearizable(), 0);
         PreparedAnswer answer = answers.find(caller, meant.meaning().held(expiry.isHeldBack()));
         String seen = request.header(HttpHeaders.IF_NONE_MATCH);
         boolean isKnown = answer != null && AnswerForm.isKnown(answer, seen);

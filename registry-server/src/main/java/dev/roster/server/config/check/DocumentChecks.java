@@ -60,6 +60,11 @@ public final class DocumentChecks {
                 .map(one -> new DocumentFlaw(one.line(), one.column(), one.problem(), one.expected()));
     }
 
+    /** Tells whether an item has a schema, or belongs to an application that has said what its properties are. */
+    public boolean hasRulesFor(NamespaceName namespace, String item) {
+        return view.find(CheckKeys.schema(namespace, item)).isPresent() || storedMetadata(namespace, item) != null;
+    }
+
     private List<CheckFinding> schema(NamespaceName namespace, String item, DocumentFormat format, String content) {
         String text = view.find(CheckKeys.schema(namespace, item)).map(found -> ItemSchemas.read(found.value()).text())
                 .orElse("");
@@ -69,13 +74,17 @@ public final class DocumentChecks {
                         (path, token) -> tokens.read(namespace, item, path, token));
     }
 
-    /** Looks for the application by name, rather than at all of them: a publication is to cost the same however many there are. */
     private @Nullable ApplicationMetadata metadata(NamespaceName namespace, String item) {
+        KeyValue found = storedMetadata(namespace, item);
+        return found == null ? null : read.computeIfAbsent(found.key(), _ -> ApplicationMetadata.read(found.value()));
+    }
+
+    /** Looks for the application by name, rather than at all of them: a publication is to cost the same however many there are. */
+    private @Nullable KeyValue storedMetadata(NamespaceName namespace, String item) {
         for (String name = item; !name.isEmpty(); name = name.substring(0, Math.max(0, name.lastIndexOf('-')))) {
-            Key key = CheckKeys.metadata(namespace, name);
-            KeyValue found = view.find(key).orElse(null);
+            KeyValue found = view.find(CheckKeys.metadata(namespace, name)).orElse(null);
             if (found != null) {
-                return read.computeIfAbsent(key, _ -> ApplicationMetadata.read(found.value()));
+                return found;
             }
         }
         return null;

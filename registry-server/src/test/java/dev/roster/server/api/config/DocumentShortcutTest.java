@@ -14,6 +14,7 @@ import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.feed.ReadFence;
 import dev.roster.server.fixture.AskedRequest;
 import dev.roster.server.fixture.AskedShortcut;
 import dev.roster.server.fixture.Callers;
@@ -21,14 +22,18 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +55,15 @@ class DocumentShortcutTest {
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock),
             new DeliveryReports(local.store, "a", (_, _, _) -> true, local.clock, meters), local.clock);
-    private final DocumentShortcut shortcut = new DocumentShortcut(grays, JsonMapper.builder().build(), meters);
+    private final AtomicReference<Runnable> atTheBarrier = new AtomicReference<>(() -> {});
+    private final ReadFence fence = new ReadFence(new ForwardingStore(local.store) {
+        @Override
+        public CompletableFuture<ReadView> linearizableView() {
+            atTheBarrier.get().run();
+            return super.linearizableView();
+        }
+    });
+    private final DocumentShortcut shortcut = new DocumentShortcut(grays, fence, JsonMapper.builder().build(), meters);
     private final AskedShortcut asked = new AskedShortcut(shortcut, READER);
 
     @BeforeEach
@@ -74,6 +87,15 @@ class DocumentShortcutTest {
                 "\"version\":1");
         assertThat(answer.headers()).containsExactlyInAnyOrder(new Header("Content-Type", "application/json"),
                 new Header("ETag", "\"1\""), new Header("Roster-Revision", Long.toString(local.revision())));
+    }
+
+    @Test
+    void readsAfterTheBarrierOnlyWhenAskedTo() {
+        shortcut.remember(AskedRequest.handled(PATH, "consistency=linearizable", PATTERN), ITEM);
+        atTheBarrier.set(() -> publish("size=2", new Expectation.Version(1)));
+
+        assertThat(new String(asked.find(ASKED).body())).contains("size=1");
+        assertThat(new String(asked.find(AskedRequest.of(PATH, "consistency=linearizable")).body())).contains("size=2");
     }
 
     @Test

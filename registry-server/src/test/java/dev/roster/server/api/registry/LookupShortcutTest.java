@@ -8,6 +8,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.LeaseExpiry.LeaseExpiryState;
+import dev.roster.server.feed.ReadFence;
 import dev.roster.server.fixture.AskedRequest;
 import dev.roster.server.fixture.AskedShortcut;
 import dev.roster.server.fixture.Callers;
@@ -23,6 +24,8 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -30,6 +33,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +56,15 @@ class LookupShortcutTest {
             new SimpleMeterRegistry());
     private final HeldExpiry held = new HeldExpiry();
     private final ExpiryNotice notice = new ExpiryNotice(held);
-    private final LookupShortcut shortcut = new LookupShortcut(answers, notice);
+    private final AtomicReference<Runnable> atTheBarrier = new AtomicReference<>(() -> {});
+    private final ReadFence fence = new ReadFence(new ForwardingStore(local.store) {
+        @Override
+        public CompletableFuture<ReadView> linearizableView() {
+            atTheBarrier.get().run();
+            return super.linearizableView();
+        }
+    });
+    private final LookupShortcut shortcut = new LookupShortcut(answers, notice, fence);
     private final AskedShortcut asked = new AskedShortcut(shortcut, CALLER);
 
     @BeforeEach
@@ -64,6 +77,17 @@ class LookupShortcutTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    @Test
+    void givesALinearizableReadNothingFromBeforeTheBarrier() {
+        shortcut.remember(AskedRequest.handled(PATH, "consistency=linearizable", PATTERN), ALL);
+        AskedRequest linearizable = AskedRequest.of(PATH, "consistency=linearizable");
+        assertThat(asked.find(linearizable).status()).isEqualTo(200);
+
+        atTheBarrier.set(() -> register("b"));
+
+        asked.assertLeft(linearizable);
     }
 
     @Test

@@ -1,0 +1,230 @@
+package dev.roster.server.web;
+
+import dev.roster.server.security.Caller;
+import dev.roster.server.web.Shortcut.QuickAnswer;
+import dev.roster.server.web.Shortcut.QuickAnswer.Header;
+import dev.roster.server.web.Shortcut.QuickChange;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * One {@link Direct} handler: which requests are plainly for it, and how it is called with them. All of that is read from the
+ * annotations that Spring MVC goes by. Immutable.
+ */
+final class DirectHandler {
+    private static final Set<String> JSON_TYPES = Set.of("application/json", "application/json;charset=utf-8",
+            "application/json; charset=utf-8");
+    private static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
+    private static final byte[] NOTHING = new byte[0];
+
+    private final String httpMethod;
+    private final String pattern;
+    private final List<String> segments;
+    private final Object controller;
+    private final Method method;
+    private final JsonMapper json;
+    private final List<Argument> arguments;
+    private final @Nullable ObjectReader bodyReader;
+
+    /** What a parameter of the handler is given. */
+    private sealed interface Argument {
+        record OfCaller() implements Argument {}
+
+        record OfBody(Class<?> type) implements Argument {}
+
+        record OfPath(String name) implements Argument {}
+
+        record OfHeader(String name) implements Argument {}
+    }
+
+    /**
+     * Reads how a handler is called.
+     *
+     * @throws IllegalStateException if it takes or asks for more than a direct one may
+     */
+    DirectHandler(RequestMappingInfo mapping, HandlerMethod handler, JsonMapper json) {
+        Set<RequestMethod> methods = mapping.getMethodsCondition().getMethods();
+        if (methods.size() != 1 || methods.contains(RequestMethod.GET) || mapping.getPatternValues().size() != 1
+                || !mapping.getParamsCondition().isEmpty() || !mapping.getHeadersCondition().isEmpty()
+                || !handler.hasMethodAnnotation(RequiresRole.class) || handler.hasMethodAnnotation(Heavy.class)) {
+            throw new IllegalStateException(
+                    handler + " is @Direct: expected one path, one method other than GET, @RequiresRole and no @Heavy");
+        }
+        this.httpMethod = methods.iterator().next().name();
+        this.pattern = mapping.getPatternValues().iterator().next();
+        this.segments = List.of(pattern.split("/", -1));
+        this.controller = handler.createWithResolvedBean().getBean();
+        this.method = handler.getMethod();
+        this.method.setAccessible(true);
+        this.json = json;
+        this.arguments = Arrays.stream(method.getParameters()).map(DirectHandler::argument).toList();
+        this.bodyReader = arguments.stream().filter(Argument.OfBody.class::isInstance)
+                .map(body -> json.readerFor(((Argument.OfBody) body).type())).findFirst().orElse(null);
+    }
+
+    private static Argument argument(Parameter parameter) {
+        Class<?> type = parameter.getType();
+        PathVariable variable = parameter.getAnnotation(PathVariable.class);
+        RequestHeader header = parameter.getAnnotation(RequestHeader.class);
+        if (type == Caller.class) {
+            return new Argument.OfCaller();
+        }
+        if (type.isRecord() && parameter.isAnnotationPresent(RequestBody.class)) {
+            return new Argument.OfBody(type);
+        }
+        if (type == String.class && variable != null && variable.value().isEmpty() && variable.name().isEmpty()) {
+            return new Argument.OfPath(parameter.getName());
+        }
+        if (type == String.class && header != null && !header.required() && !header.name().isEmpty()) {
+            return new Argument.OfHeader(header.name());
+        }
+        throw new IllegalStateException(parameter.getDeclaringExecutable() + " is @Direct and takes " + parameter
+                + ": expected the caller, a path variable, an optional header or a record as the body");
+    }
+
+    /** Returns the pattern of its path. */
+    String pattern() {
+        return pattern;
+    }
+
+    /** Returns the method of the controller, which carries the rules. */
+    Method method() {
+        return method;
+    }
+
+    /** Tells whether it takes a body. */
+    boolean takesBody() {
+        return bodyReader != null;
+    }
+
+    /**
+     * Returns the variables of the path, null unless the request is for this handler and needs no decoding or weighing.
+     *
+     * @param path the segments of its path
+     */
+    @Nullable
+    Map<String, String> match(QuickChange request, String[] path) {
+        if (path.length != segments.size() || !request.method().equals(httpMethod)) {
+            return null;
+        }
+        Map<String, String> variables = new TreeMap<>();
+        for (int i = 0; i < path.length; i++) {
+            String segment = segments.get(i);
+            if (segment.startsWith("{") && isPlainName(path[i])) {
+                variables.put(segment.substring(1, segment.length() - 1), path[i]);
+            } else if (segment.startsWith("{") || !segment.equals(path[i])) {
+                return null;
+            }
+        }
+        return hasUsualBody(request) && hasPlainHeaders(request) ? variables : null;
+    }
+
+    /** Such a segment means what it says, and Spring Security has nothing against it. */
+    private static boolean isPlainName(String segment) {
+        for (int i = 0; i < segment.length(); i++) {
+            char c = segment.charAt(i);
+            boolean isWord = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+            if (!isWord && (i == 0 || "._-:".indexOf(c) < 0)) {
+                return false;
+            }
+        }
+        return !segment.isEmpty();
+    }
+
+    private boolean hasUsualBody(QuickChange request) {
+        String type = request.header(HttpHeaders.CONTENT_TYPE);
+        boolean isJson = type != null && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT));
+        return takesBody()
+                ? isJson && request.length() > 0 && request.length() <= BodyBudget.SMALL_BYTES
+                : (isJson || type == null) && request.length() == 0;
+    }
+
+    private boolean hasPlainHeaders(QuickChange request) {
+        for (Argument argument : arguments) {
+            if (argument instanceof Argument.OfHeader(String name)) {
+                List<String> values = request.headers(name);
+                if (values.size() > 1 || (values.size() == 1 && !isPrintable(values.getFirst()))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean isPrintable(String value) {
+        return value.chars().allMatch(c -> c >= ' ' && c <= '~');
+    }
+
+    /** Reads the body, and returns what the handler is to be called with; null if the body does not arrive or is not understood. */
+    @Nullable
+    Object @Nullable [] arguments(QuickChange request, Caller caller, Map<String, String> variables) {
+        Object body = bodyReader == null ? null : read(bodyReader, request.readBody());
+        if (takesBody() && body == null) {
+            return null;
+        }
+        @Nullable
+        Object[] values = new Object[arguments.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = switch (arguments.get(i)) {
+                case Argument.OfCaller _ -> caller;
+                case Argument.OfBody _ -> body;
+                case Argument.OfPath(String name) -> variables.get(name);
+                case Argument.OfHeader(String name) -> request.header(name);
+            };
+        }
+        return values;
+    }
+
+    private static @Nullable Object read(ObjectReader reader, byte @Nullable [] body) {
+        try {
+            return body == null ? null : reader.readValue(body);
+        } catch (JacksonException e) {
+            // Spring MVC reads it again, and says what is wrong.
+            return null;
+        }
+    }
+
+    /** Calls the handler and returns its answer, or throws what it throws. */
+    QuickAnswer call(@Nullable Object[] values) throws Exception {
+        Object returned;
+        try {
+            returned = Objects.requireNonNull(method.invoke(controller, values));
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof Exception thrown ? thrown : e;
+        }
+        return answer(returned instanceof ResponseEntity<?> entity ? entity : ResponseEntity.ok(returned));
+    }
+
+    private QuickAnswer answer(ResponseEntity<?> entity) {
+        List<Header> headers = new ArrayList<>();
+        entity.getHeaders().forEach((name, values) -> values.forEach(value -> headers.add(new Header(name, value))));
+        Object body = entity.getBody();
+        if (body != null) {
+            headers.add(JSON);
+        }
+        return new QuickAnswer(pattern, entity.getStatusCode().value(), headers,
+                body == null ? NOTHING : json.writeValueAsBytes(body));
+    }
+}
