@@ -3,6 +3,7 @@ package dev.roster.benchmarks.registry;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import dev.roster.benchmarks.registry.Comparison.Measured;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -51,6 +52,12 @@ public final class RegistryChurn {
                     Duration.ofSeconds(seconds), watchers, work.path()), systems);
         }
         System.exit(0);
+    }
+
+    /** Runs it at its full size without Eureka, as a part of something larger. */
+    public static void printBesideEtcd(PrintStream out, Path directory) throws Exception {
+        new RegistryChurn(out).run(new Settings(new Scale(100_000, 5000), Duration.ofSeconds(3), 1000, directory),
+                EnumSet.of(Measured.ETCD, Measured.ROSTER));
     }
 
     private static Set<Measured> systems(String names) {

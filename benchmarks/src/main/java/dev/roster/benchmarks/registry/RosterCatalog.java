@@ -2,18 +2,34 @@ package dev.roster.benchmarks.registry;
 
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
+import dev.roster.test.RosterProcessBuilder;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members of Roster as users run them, without credentials as their rivals. */
+/** Members of Roster as users run them, without credentials as their rivals. */
 final class RosterCatalog implements Catalog {
 
-    private static final int MEMBERS = 3;
     private static final String SERVICES = "/api/v1/namespaces/default/services/";
 
-    private final RosterCluster cluster = RosterCluster.start(MEMBERS,
-            member -> member.untunedJvm().property("roster.security.enabled", "false"));
+    private final List<RosterProcess> members;
+    private final Runnable end;
+
+    RosterCatalog(int size) {
+        Consumer<RosterProcessBuilder> settings = member -> member.untunedJvm().property("roster.security.enabled",
+                "false");
+        if (size == 1) {
+            RosterProcessBuilder builder = RosterProcess.builder();
+            settings.accept(builder);
+            members = List.of(builder.build().start().awaitReady());
+            end = members.getFirst()::close;
+        } else {
+            RosterCluster cluster = RosterCluster.start(size, settings);
+            members = cluster.members();
+            end = cluster::close;
+        }
+    }
 
     @Override
     public byte[] register(String service, String id) {
@@ -53,17 +69,17 @@ final class RosterCatalog implements Catalog {
 
     @Override
     public List<Integer> ports() {
-        return cluster.members().stream().map(member -> member.address().getPort()).toList();
+        return members.stream().map(member -> member.address().getPort()).toList();
     }
 
     @Override
     public List<ProcessHandle> servers() {
-        return cluster.members().stream().map(RosterProcess::pid).map(pid -> ProcessHandle.of(pid).orElseThrow())
+        return members.stream().map(RosterProcess::pid).map(pid -> ProcessHandle.of(pid).orElseThrow())
                 .toList();
     }
 
     @Override
     public void close() {
-        cluster.close();
+        end.run();
     }
 }

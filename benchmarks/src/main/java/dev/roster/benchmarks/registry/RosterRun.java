@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** What is measured of Roster. */
 final class RosterRun {
 
+    private static final int MEMBERS = 3;
+
     /** Instances of a host that keeps all of them alive by one call. */
     private static final int RENEWED_TOGETHER = 100;
 
@@ -31,7 +33,7 @@ final class RosterRun {
     }
 
     static void measure(Settings settings, Comparison figures) throws Exception {
-        try (RosterCatalog catalog = new RosterCatalog()) {
+        try (RosterCatalog catalog = new RosterCatalog(MEMBERS)) {
             RosterRun run = new RosterRun(settings, figures, catalog);
             run.run.fill();
             run.run.lookUp();

@@ -20,6 +20,9 @@ interface Edge extends AutoCloseable {
     /** Keeps an instance alive that was registered. */
     CompletableFuture<?> heartbeat(int instance);
 
+    /** Returns the process that answers. */
+    ProcessHandle server();
+
     @Override
     void close();
 }

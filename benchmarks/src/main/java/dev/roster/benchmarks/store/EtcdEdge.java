@@ -20,6 +20,7 @@ final class EtcdEdge implements Edge {
     private final EtcdConnections connections;
     private final EtcdClient client;
     private final EtcdKeepAlives keepAlives;
+    private final ProcessHandle server;
     private final AtomicLongArray leases;
     private final byte[] value;
 
@@ -27,6 +28,7 @@ final class EtcdEdge implements Edge {
         connections = new EtcdConnections(group.clientPorts());
         client = new EtcdClient(group.clientPorts());
         keepAlives = new EtcdKeepAlives(connections);
+        server = group.process();
         leases = new AtomicLongArray(instances);
         this.value = value.getBytes(StandardCharsets.UTF_8);
     }
@@ -63,6 +65,11 @@ final class EtcdEdge implements Edge {
     @Override
     public CompletableFuture<?> heartbeat(int instance) {
         return keepAlives.send(leases.get(instance));
+    }
+
+    @Override
+    public ProcessHandle server() {
+        return server;
     }
 
     @Override

@@ -12,11 +12,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
 final class EtcdGateway implements Edge {
 
     private final HttpCalls http;
+    private final ProcessHandle server;
     private final AtomicLongArray leases;
     private final String value;
 
     EtcdGateway(EtcdGroup group, int instances, String value) {
         http = new HttpCalls(URI.create("http://127.0.0.1:" + group.clientPorts().getFirst()));
+        server = group.process();
         leases = new AtomicLongArray(instances);
         this.value = base64(value);
     }
@@ -56,6 +58,11 @@ final class EtcdGateway implements Edge {
     @Override
     public CompletableFuture<?> heartbeat(int instance) {
         return post("lease/keepalive", "{\"ID\":%d}".formatted(leases.get(instance)));
+    }
+
+    @Override
+    public ProcessHandle server() {
+        return server;
     }
 
     @Override

@@ -64,6 +64,11 @@ final class RosterEdge implements Edge {
     }
 
     @Override
+    public ProcessHandle server() {
+        return ProcessHandle.of(process.pid()).orElseThrow();
+    }
+
+    @Override
     public void close() {
         http.close();
         process.close();

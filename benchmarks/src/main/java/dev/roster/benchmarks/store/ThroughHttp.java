@@ -1,5 +1,6 @@
 package dev.roster.benchmarks.store;
 
+import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.etcd.EtcdGroup;
 import dev.roster.benchmarks.measure.Latencies;
@@ -37,7 +38,10 @@ public final class ThroughHttp {
     private static final int WINDOW = 64;
     private static final int WARM_UP_CLIENTS = 16;
 
-    private static final long LEAST_WARM_UP = 50_000;
+    /** Operations before Roster is measured: its JVM and that of the client have to compile. */
+    private static final long LEAST_WARM_UP = 80_000;
+    /** Operations before etcd is measured: only the client has to compile. */
+    private static final long LEAST_WARM_UP_OF_ETCD = 10_000;
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(90);
 
     private static final String VALUE = "0123456789".repeat(20);
@@ -65,6 +69,11 @@ public final class ThroughHttp {
         System.exit(0);
     }
 
+    /** Runs all of it as a part of something larger. */
+    public static void print(PrintStream out, long seconds, int rounds, Path directory) throws Exception {
+        new ThroughHttp(out, seconds, rounds, ALL).run(directory);
+    }
+
     private void run(Path directory) throws Exception {
         try (EtcdGroup group = EtcdGroup.start(directory, 1);
                 Edge grpc = new EtcdEdge(group, ITEMS, VALUE);
@@ -78,8 +87,8 @@ public final class ThroughHttp {
             out.printf(Locale.ROOT, "%,d documents of %d bytes, median of %d × %d s%n%n", ITEMS, VALUE.length(), rounds,
                     TimeUnit.NANOSECONDS.toSeconds(nanos));
             out.println("| Operation | Clients | etcd gRPC /s | etcd HTTP /s | Roster HTTP /s | to gRPC | to HTTP |"
-                    + " gRPC p99 | HTTP p99 | Roster p99 |");
-            out.println("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+                    + " gRPC p99 | HTTP p99 | Roster p99 | Processor time, µs: gateway, Roster, its client |");
+            out.println("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
             compare("publish / put", edges, Edge::publish);
             compare("read, local", edges, Edge::read);
             compare("read, linearizable", edges, Edge::readLinearizable);
@@ -112,33 +121,53 @@ public final class ThroughHttp {
             return;
         }
         for (Edge edge : edges) {
-            WarmUp.until(LEAST_WARM_UP, LONGEST_WARM_UP,
+            WarmUp.until(edge instanceof RosterEdge ? LEAST_WARM_UP : LEAST_WARM_UP_OF_ETCD, LONGEST_WARM_UP,
                     () -> measure(edge, WARM_UP_CLIENTS, WarmUp.WINDOW.toNanos(), call));
         }
         for (int clients : CLIENTS) {
-            List<List<Latencies>> measured = edges.stream().<List<Latencies>>map(_ -> new ArrayList<>()).toList();
+            List<Rounds> measured = edges.stream().map(_ -> new Rounds()).toList();
             for (int round = 0; round <= rounds; round++) {
                 for (int i = 0; i < edges.size(); i++) {
-                    Latencies latencies = measure(edges.get(i), clients, nanos, call);
-                    // The first round only warms up.
+                    ProcessorUse server = ProcessorUse.of(edges.get(i).server());
+                    ProcessorUse client = ProcessorUse.of(ProcessHandle.current());
+                    // The first round only opens the connections.
+                    Latencies latencies = measure(edges.get(i), clients, round == 0 ? nanos / 4 : nanos, call);
                     if (round > 0) {
-                        measured.get(i).add(latencies);
+                        measured.get(i).add(latencies, server, client);
                     }
                 }
             }
-            print(operation, clients, measured.stream().map(Latencies::median).toList());
+            print(operation, clients, measured);
         }
     }
 
-    private void print(String operation, int clients, List<Latencies> medians) {
-        Latencies grpc = medians.get(0);
-        Latencies gateway = medians.get(1);
-        Latencies roster = medians.get(2);
+    /** What was measured of one edge. */
+    private static final class Rounds {
+        private final List<Latencies> latencies = new ArrayList<>();
+        private double serverMicros;
+        private double clientMicros;
+        private long calls;
+
+        void add(Latencies round, ProcessorUse server, ProcessorUse client) {
+            latencies.add(round);
+            serverMicros += server.micros(1);
+            clientMicros += client.micros(1);
+            calls += round.count();
+        }
+    }
+
+    private void print(String operation, int clients, List<Rounds> measured) {
+        Rounds ofGateway = measured.get(1);
+        Rounds ofRoster = measured.get(2);
+        Latencies grpc = Latencies.median(measured.getFirst().latencies);
+        Latencies gateway = Latencies.median(ofGateway.latencies);
+        Latencies roster = Latencies.median(ofRoster.latencies);
         out.printf(Locale.ROOT,
-                "| %s | %d | %,.0f | %,.0f | %,.0f | %.2f | %.2f | %.2f ms | %.2f ms | %.2f ms |%n", operation,
-                clients, grpc.perSecond(), gateway.perSecond(), roster.perSecond(),
+                "| %s | %d | %,.0f | %,.0f | %,.0f | %.2f | %.2f | %.2f ms | %.2f ms | %.2f ms | %.0f, %.0f, %.0f |%n",
+                operation, clients, grpc.perSecond(), gateway.perSecond(), roster.perSecond(),
                 roster.perSecond() / grpc.perSecond(), roster.perSecond() / gateway.perSecond(), grpc.millis(0.99),
-                gateway.millis(0.99), roster.millis(0.99));
+                gateway.millis(0.99), roster.millis(0.99), ofGateway.serverMicros / ofGateway.calls,
+                ofRoster.serverMicros / ofRoster.calls, ofRoster.clientMicros / ofRoster.calls);
     }
 
     private static Latencies measure(Edge edge, int clients, long nanos,

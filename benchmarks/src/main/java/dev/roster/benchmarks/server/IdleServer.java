@@ -1,0 +1,151 @@
+package dev.roster.benchmarks.server;
+
+import dev.roster.benchmarks.etcd.EtcdGroup;
+import dev.roster.benchmarks.measure.ExecutableJar;
+import dev.roster.benchmarks.measure.HttpCalls;
+import dev.roster.benchmarks.measure.Ports;
+import dev.roster.benchmarks.measure.ResidentMemory;
+import dev.roster.benchmarks.measure.WorkDirectory;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionException;
+
+/**
+ * How long after the command an empty server is ready, and how much memory it has when it has been idle for ten seconds. It is started as
+ * {@code bin/roster} does it, with security on: without a cache of classes, and with the one that {@code bin/roster build} and the image
+ * make. Its JVM gets the options of this one, which are those of {@code jvm.options}. The time is the median of several starts.
+ *
+ * <p>Arguments: starts (3), directory (a temporary one).
+ */
+public final class IdleServer {
+    private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private final Path directory;
+    private final int starts;
+
+    private IdleServer(Path directory, int starts) {
+        this.directory = directory;
+        this.starts = starts;
+    }
+
+    private record Figures(double seconds, double megabytes) {}
+
+    /** Runs the benchmark and prints a table. */
+    public static void main(String[] args) throws Exception {
+        try (WorkDirectory work = WorkDirectory.of(args, 1, "idle-server")) {
+            print(System.out, args.length > 0 ? Integer.parseInt(args[0]) : 3, work.path());
+        }
+        System.exit(0);
+    }
+
+    static void print(PrintStream out, int starts, Path directory) throws IOException, InterruptedException {
+        IdleServer benchmark = new IdleServer(directory, starts);
+        Figures etcd = benchmark.ofEtcd();
+        Path packed = ExecutableJar.of("registry-server");
+        benchmark.run(List.of("-Djarmode=tools", "-jar", packed.toString(), "extract", "--destination",
+                directory.resolve("program").toString()));
+        String jar = directory.resolve("program").resolve(packed.getFileName()).toString();
+        Figures plain = benchmark.ofRoster(List.of("-jar", jar));
+        Path cache = directory.resolve("start-up.aot");
+        benchmark.run(List.of("-XX:AOTCacheOutput=" + cache, "-Dspring.context.exit=onRefresh", "-jar", jar,
+                "--server.port=0", "--roster.data-dir=" + directory.resolve("training")));
+        Figures cached = benchmark.ofRoster(List.of("-XX:AOTCache=" + cache, "-jar", jar));
+
+        out.println("| Server | Ready after | to etcd | Resident memory | to etcd |");
+        out.println("| --- | ---: | ---: | ---: | ---: |");
+        print(out, "etcd", etcd, etcd);
+        print(out, "Roster", plain, etcd);
+        print(out, "Roster with the cache of classes", cached, etcd);
+    }
+
+    private static void print(PrintStream out, String name, Figures figures, Figures etcd) {
+        out.printf(Locale.ROOT, "| %s | %.1f s | %.1f | %.0f MB | %.1f |%n", name, figures.seconds,
+                figures.seconds / etcd.seconds, figures.megabytes, figures.megabytes / etcd.megabytes);
+    }
+
+    private Figures ofEtcd() throws IOException, InterruptedException {
+        double[] seconds = new double[starts];
+        double megabytes = 0;
+        for (int i = 0; i < starts; i++) {
+            long began = System.nanoTime();
+            try (EtcdGroup group = EtcdGroup.start(Files.createTempDirectory(directory, "etcd"), 1)) {
+                seconds[i] = awaitReady(group.clientPorts().getFirst(), "/health", began);
+                megabytes = i == 0 ? idleMemory(group.process()) : megabytes;
+            }
+        }
+        return new Figures(median(seconds), megabytes);
+    }
+
+    private Figures ofRoster(List<String> program) throws IOException, InterruptedException {
+        double[] seconds = new double[starts];
+        double megabytes = 0;
+        for (int i = 0; i < starts; i++) {
+            int port = Ports.free();
+            List<String> arguments = new ArrayList<>(program);
+            arguments.add("--server.port=" + port);
+            arguments.add("--roster.data-dir=" + Files.createTempDirectory(directory, "roster"));
+            long began = System.nanoTime();
+            Process server = java(arguments);
+            try {
+                seconds[i] = awaitReady(port, "/actuator/health/readiness", began);
+                megabytes = i == 0 ? idleMemory(server.toHandle()) : megabytes;
+            } finally {
+                server.destroyForcibly().waitFor();
+            }
+        }
+        return new Figures(median(seconds), megabytes);
+    }
+
+    private static double awaitReady(int port, String path, long began) throws InterruptedException {
+        Ports.awaitListener(port);
+        try (HttpCalls http = new HttpCalls(URI.create("http://127.0.0.1:" + port))) {
+            while (true) {
+                try {
+                    http.send(http.request(path)).join();
+                    return (System.nanoTime() - began) / 1e9;
+                } catch (CompletionException e) {
+                    if (System.nanoTime() - began > LIMIT.toNanos()) {
+                        throw new IllegalStateException("the server on port " + port + " does not get ready", e);
+                    }
+                    Thread.sleep(POLL);
+                }
+            }
+        }
+    }
+
+    private static double idleMemory(ProcessHandle server) throws IOException, InterruptedException {
+        Thread.sleep(IDLE);
+        return ResidentMemory.megabytes(server);
+    }
+
+    private void run(List<String> arguments) throws IOException, InterruptedException {
+        if (java(arguments).waitFor() != 0) {
+            throw new IllegalStateException(
+                    arguments + " has failed: " + Files.readString(directory.resolve("output")));
+        }
+    }
+
+    private Process java(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(arguments);
+        return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile()).start();
+    }
+
+    private static double median(double[] values) {
+        return Arrays.stream(values).sorted().skip(values.length / 2).findFirst().orElseThrow();
+    }
+}
