@@ -4,6 +4,7 @@ import dev.roster.api.registry.InstanceRegistration;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** What the views of one client share: connections, threads, the stream and the kept instances. Owns and ends its threads. */
@@ -189,12 +191,23 @@ final class ClientRuntime {
         SSLContext sslContext = settings.sslContext;
         if (sslContext != null) {
             http.sslContext(sslContext);
+        } else if (settings.addresses.stream().allMatch(address -> "http".equalsIgnoreCase(address.getScheme()))) {
+            http.sslContext(unusedTls()).sslParameters(new SSLParameters());
         }
         ProxySelector proxy = settings.proxy;
         if (proxy != null) {
             http.proxy(proxy);
         }
         return http.build();
+    }
+
+    /** Without one the JDK's client would make the default context, and read all certificates that the JVM trusts. */
+    private static SSLContext unusedTls() {
+        try {
+            return SSLContext.getInstance("TLS");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has TLS", e);
+        }
     }
 
     private static ScheduledExecutorService newScheduler() {
