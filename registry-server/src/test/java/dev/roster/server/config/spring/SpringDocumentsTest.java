@@ -22,6 +22,7 @@ class SpringDocumentsTest {
             "a.b=1\n# c\nc : d\\\n  e,f\n\n#---\nl[]=x, y\\,z,\n! d\n#---\nf\\u0041 g\n!---\n# e\n  #---\nh=i\n",
             DocumentFormat.JSON, "{\"a\": [1.5e3, true, null, [], \"x\\u00e4\"],\n \"b\": {\"c\": -1, \"[d]\": {}}}");
 
+    private static final Pattern BLANK_KEY = Pattern.compile("([\"'])\\s+\\1\\s*:");
     private static final Pattern ESCAPED_COMMENT = Pattern.compile("[#!][^\n]{0,4}\\\\");
 
     private static final String SPECIAL = "{}[]()<>:=,.#&*!?|-+'\"\\/%_ \t\r\n1aux";
@@ -99,6 +100,8 @@ class SpringDocumentsTest {
             String content = damage(GOOD.get(format), random);
             // Boot takes escapes in the first characters of a comment for what they stand for, even ends of lines.
             boolean odd = format == DocumentFormat.PROPERTIES && ESCAPED_COMMENT.matcher(content).find();
+            // Boot drops an outermost key of blanks from the names below it. Stored secrets are bound to names that keep it.
+            odd |= format != DocumentFormat.PROPERTIES && BLANK_KEY.matcher(content).find();
             if (!odd && format.check(content).isEmpty()) {
                 good++;
                 List<TreeSet<String>> own = names(format, content);
