@@ -23,9 +23,9 @@ import dev.roster.server.store.Store;
 import dev.roster.server.trust.ServerCertificate;
 import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.CatchUp;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemTable;
 import dev.roster.server.web.RevisionSource;
-import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.security.SecureRandom;
@@ -78,7 +78,7 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Gates gates(ProtocolProperties properties, KnownCallers callers, Shares shares, BodyBudget bodies,
+    Gates gates(ProtocolProperties properties, KnownCallers callers, ConcurrencyLimits shares, BodyBudget bodies,
             LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, CatchUp catchUp, MeterRegistry meters) {

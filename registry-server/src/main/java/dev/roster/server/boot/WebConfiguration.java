@@ -8,9 +8,9 @@ import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.web.ApiSecurity;
 import dev.roster.server.web.BodyBudget;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemWriter;
 import dev.roster.server.web.RevisionSource;
-import dev.roster.server.web.Shares;
 import dev.roster.server.web.Shortcuts;
 import dev.roster.server.web.StrictJson;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -51,8 +51,9 @@ class WebConfiguration {
     }
 
     @Bean
-    Shares shares(RosterProperties properties, Quotas quotas, MeterRegistry meters) {
-        return Shares.of(properties.caller().maxRequests(), properties.caller().maxStreams(), quotas, meters);
+    ConcurrencyLimits concurrencyLimits(RosterProperties properties, Quotas quotas, MeterRegistry meters) {
+        return ConcurrencyLimits.of(properties.caller().maxRequests(), properties.caller().maxStreams(), quotas,
+                meters);
     }
 
     @Bean

@@ -4,8 +4,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.CatchUp;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemTable;
-import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.Map;
@@ -27,7 +27,7 @@ public final class Gates {
      *
      * @param threads gives a thread to each task that may block
      */
-    public record Parts(KnownCallers callers, Shares shares, BodyBudget bodies, LastingCalls lasting,
+    public record Parts(KnownCallers callers, ConcurrencyLimits shares, BodyBudget bodies, LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, CatchUp catchUp,
             Executor threads, MeterRegistry meters) {}

@@ -17,11 +17,11 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     private final AuditLog audit;
     private final TokenUses uses;
-    private final Shares shares;
+    private final ConcurrencyLimits shares;
     private final HeavyCalls work;
     private final CatchUp catchUp;
 
-    ApiMvc(AuditLog audit, TokenUses uses, Shares shares, HeavyCalls work, CatchUp catchUp) {
+    ApiMvc(AuditLog audit, TokenUses uses, ConcurrencyLimits shares, HeavyCalls work, CatchUp catchUp) {
         this.catchUp = catchUp;
         this.uses = uses;
         this.work = work;

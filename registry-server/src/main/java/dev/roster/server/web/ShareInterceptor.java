@@ -10,9 +10,9 @@ import org.springframework.web.servlet.HandlerInterceptor;
 final class ShareInterceptor implements HandlerInterceptor {
     private static final String TAKEN = ShareInterceptor.class.getName();
 
-    private final Shares shares;
+    private final ConcurrencyLimits shares;
 
-    ShareInterceptor(Shares shares) {
+    ShareInterceptor(ConcurrencyLimits shares) {
         this.shares = shares;
     }
 

@@ -39,13 +39,14 @@ public final class Shortcuts {
     private final RequestIdFilter ids;
     private final LeavingFilter departure;
     private final RevisionSource revisions;
-    private final Shares shares;
+    private final ConcurrencyLimits shares;
     private final AuditLog audit;
     private final ProblemResolver problems;
     private final ProblemWriter writer;
 
     Shortcuts(List<Shortcut> shortcuts, DirectCalls calls, Authenticator authenticator, TokenUses uses,
-            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, Shares shares, AuditLog audit,
+            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, ConcurrencyLimits shares,
+            AuditLog audit,
             ProblemResolver problems, ProblemWriter writer) {
         this.shortcuts = List.copyOf(shortcuts);
         this.calls = calls;

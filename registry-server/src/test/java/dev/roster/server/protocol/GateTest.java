@@ -28,10 +28,10 @@ import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
 import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.CatchUp;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemTable;
-import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.SecureRandom;
@@ -300,7 +300,7 @@ class GateTest {
         KnownCallers callers = new KnownCallers(authenticator(), new AnonymousAccess(anonymous, List.of(networks)),
                 local::revision);
         gates = new Gates(Map.of(Protocol.ETCD, SHOP),
-                new Gates.Parts(callers, Shares.of(2, 2, quotas, meters), bodies, lasting, audit, uses,
+                new Gates.Parts(callers, ConcurrencyLimits.of(2, 2, quotas, meters), bodies, lasting, audit, uses,
                         new ProblemTable(List.of()), new CatchUp(() -> true), Thread::startVirtualThread, meters));
         gate = gates.of(Protocol.ETCD);
     }

@@ -15,13 +15,13 @@ import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.SubscriberName;
 import dev.roster.server.subscriber.Subscribers;
 import dev.roster.server.web.CallerQuota;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.NamespaceLoad;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
-import dev.roster.server.web.Shares;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -60,7 +60,7 @@ final class WatchController {
     private final AnswerBudget budget;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
-            Subscribers subscribers, Reauthorization reauthorization, Shares shares, AnswerBudget budget) {
+            Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits shares, AnswerBudget budget) {
         this.budget = budget;
         this.load = shares.namespaceStreams();
         this.feed = feed;

@@ -1,10 +1,10 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.server.web.CallerQuota;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
 import dev.roster.server.web.ProblemReport;
-import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,7 +50,7 @@ final class WatchStreams implements SmartLifecycle {
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
 
-    WatchStreams(WatchLimits limits, Shares shares, EventEncoder encoder, InstantSource clock,
+    WatchStreams(WatchLimits limits, ConcurrencyLimits shares, EventEncoder encoder, InstantSource clock,
             ScheduledExecutorService ticker,
             RandomGenerator random, MeterRegistry meters) {
         this.limits = limits;

@@ -14,7 +14,7 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
-import dev.roster.server.web.Shares;
+import dev.roster.server.web.ConcurrencyLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ class HeldChangesTest {
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ManualTicker ticker = new ManualTicker();
-    private final WatchStreams streams = new WatchStreams(LIMITS, Shares.of(1, MANY, null, meters),
+    private final WatchStreams streams = new WatchStreams(LIMITS, ConcurrencyLimits.of(1, MANY, null, meters),
             EncoderFixture.encoder(JsonMapper.builder().build()), new MovableClock(), ticker, new SplittableRandom(1),
             meters);
     private final FakeConnection connection = new FakeConnection();

@@ -13,9 +13,9 @@ import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.web.BodyBudget;
+import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.Shares;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -46,7 +46,8 @@ class WatchStreamTest {
     private static final SecretsAccess SIGHT = EncoderFixture.READER;
 
     private final EventEncoder encoder = EncoderFixture.encoder(JsonMapper.builder().build());
-    private final WatchStreams streams = new WatchStreams(LIMITS, Shares.of(1, 1, null, meters), encoder, clock, ticker,
+    private final WatchStreams streams = new WatchStreams(LIMITS, ConcurrencyLimits.of(1, 1, null, meters), encoder,
+            clock, ticker,
             random, meters);
     private final AnswerBudget budget = new AnswerBudget(new BodyBudget(100_000, meters));
     private final FakeConnection connection = new FakeConnection();

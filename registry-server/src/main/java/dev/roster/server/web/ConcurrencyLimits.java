@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** What one caller and one namespace may have of this member at the same time, by whichever edge they come. */
-public record Shares(CallerQuota callerRequests, CallerQuota callerStreams, NamespaceLoad namespaceRequests,
+public record ConcurrencyLimits(CallerQuota callerRequests, CallerQuota callerStreams, NamespaceLoad namespaceRequests,
         NamespaceLoad namespaceStreams) {
 
     /** Requests are short, but for those that wait. */
@@ -20,8 +20,8 @@ public record Shares(CallerQuota callerRequests, CallerQuota callerStreams, Name
     private static final Duration RETRY_STREAM = Duration.ofSeconds(5);
 
     /** Makes them with the limits of one caller; those of namespaces are in their quotas. */
-    public static Shares of(int maxRequests, int maxStreams, Quotas quotas, MeterRegistry meters) {
-        return new Shares(new CallerQuota("requests", maxRequests, RETRY_REQUEST, meters),
+    public static ConcurrencyLimits of(int maxRequests, int maxStreams, Quotas quotas, MeterRegistry meters) {
+        return new ConcurrencyLimits(new CallerQuota("requests", maxRequests, RETRY_REQUEST, meters),
                 new CallerQuota("streams", maxStreams, RETRY_STREAM, meters),
                 new NamespaceLoad("requests", quotas, NamespaceQuota::requests, RETRY_REQUEST, meters),
                 new NamespaceLoad("streams", quotas, NamespaceQuota::streams, RETRY_STREAM, meters));
