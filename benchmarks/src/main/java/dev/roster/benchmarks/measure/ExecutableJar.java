@@ -15,7 +15,8 @@ public final class ExecutableJar {
      */
     public static Path of(String artifact) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
-                .filter(entry -> String.valueOf(entry.getFileName()).matches(artifact + "-\\d.*\\.jar")).findFirst()
+                .filter(entry -> String.valueOf(entry.getFileName()).matches(artifact + "-\\d.*-exec\\.jar"))
+                .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         "no jar " + artifact + " on the class path: run it by Maven, with -Privals"));
     }

@@ -69,6 +69,9 @@ final class CatalogRun {
     void lookUp() throws Exception {
         lookUp(SMALL_LOOKUPS, "lookup of 10", catalog::lookup, settings.scale()::anySmall);
         lookUp(LARGE_LOOKUPS, "lookup of 1,000", catalog::lookup, settings.scale()::anyLarge);
+        if (settings.brief()) {
+            return;
+        }
         CatalogRun one = new CatalogRun(who, new FirstServer(catalog), settings, figures);
         one.lookUp(SMALL_LOOKUPS_OF_ONE, "one server asked: lookup of 10", catalog::lookup, settings.scale()::anySmall);
         one.lookUp(LARGE_LOOKUPS_OF_ONE, "one server asked: lookup of 1,000", catalog::lookup,

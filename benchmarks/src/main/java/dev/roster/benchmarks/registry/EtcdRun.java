@@ -48,7 +48,9 @@ final class EtcdRun implements AutoCloseable {
     static void measure(Settings settings, Comparison figures) throws Exception {
         try (EtcdRun run = new EtcdRun(settings, figures)) {
             run.fill();
-            run.renew();
+            if (!settings.brief()) {
+                run.renew();
+            }
             run.watch();
         }
     }
@@ -74,6 +76,9 @@ final class EtcdRun implements AutoCloseable {
 
     private void watch() throws Exception {
         watch(Visibility.ALL, leases, _ -> settings.scale().services(), settings.watchers());
+        if (settings.brief()) {
+            return;
+        }
         watch(Visibility.FEW, leases + Visibility.ALL.changes(), watcher -> watcher % followed(),
                 settings.watchersOfEach());
     }

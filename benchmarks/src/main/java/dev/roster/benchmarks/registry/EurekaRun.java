@@ -31,8 +31,10 @@ final class EurekaRun {
             EurekaRun run = new EurekaRun(settings, figures, catalog);
             run.run.fill();
             run.run.lookUp();
-            run.run.renew();
-            run.poll();
+            if (!settings.brief()) {
+                run.run.renew();
+                run.poll();
+            }
             run.run.finish();
         }
     }

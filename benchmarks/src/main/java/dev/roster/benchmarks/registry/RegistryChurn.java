@@ -5,8 +5,8 @@ import dev.roster.benchmarks.registry.Comparison.Measured;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -24,11 +24,13 @@ import java.util.stream.Collectors;
  * what is seen the time counts from before a registration is sent.
  *
  * <p>Arguments: instances (default 100,000), services (5,000), seconds of each measurement (3), watchers (1,000),
- * systems to measure ({@code eureka,etcd,roster}), directory (a temporary one). {@code 5000 300 1 60} takes five minutes, nearly all
+ * systems to measure ({@code eureka,etcd,roster}; with {@code brief} among them only the {@linkplain Settings#brief main figures}),
+ * directory (a temporary one). {@code 5000 300 1 60} takes five minutes, nearly all
  * of which is warming up.
  */
 public final class RegistryChurn {
 
+    private static final String BRIEF = "brief";
     private static final double LOOKUPS_GOAL = 5;
     private static final double SEEN_GOAL_MILLIS = 50;
     private static final double HEAP_GOAL_BYTES = 2048;
@@ -46,22 +48,23 @@ public final class RegistryChurn {
         int services = args.length > 1 ? Integer.parseInt(args[1]) : 5000;
         long seconds = args.length > 2 ? Long.parseLong(args[2]) : 3;
         int watchers = args.length > 3 ? Integer.parseInt(args[3]) : 1000;
-        Set<Measured> systems = args.length > 4 ? systems(args[4]) : EnumSet.allOf(Measured.class);
+        List<String> parts = List.of((args.length > 4 ? args[4] : "eureka,etcd,roster").split(","));
         try (WorkDirectory work = WorkDirectory.of(args, 5, "registry-churn")) {
             new RegistryChurn(System.out).run(new Settings(new Scale(instances, services),
-                    Duration.ofSeconds(seconds), watchers, work.path()), systems);
+                    Duration.ofSeconds(seconds), watchers, work.path(), parts.contains(BRIEF)), systems(parts));
         }
         System.exit(0);
     }
 
-    /** Runs it at its full size without Eureka, as a part of something larger. */
+    /** Runs it briefly, at its full size and without Eureka, as a part of something larger. */
     public static void printBesideEtcd(PrintStream out, Path directory) throws Exception {
-        new RegistryChurn(out).run(new Settings(new Scale(100_000, 5000), Duration.ofSeconds(3), 1000, directory),
+        new RegistryChurn(out).run(new Settings(new Scale(100_000, 5000), Duration.ofSeconds(3), 1000, directory, true),
                 EnumSet.of(Measured.ETCD, Measured.ROSTER));
     }
 
-    private static Set<Measured> systems(String names) {
-        return Arrays.stream(names.split(",")).map(name -> Measured.valueOf(name.toUpperCase(Locale.ROOT)))
+    private static Set<Measured> systems(List<String> names) {
+        return names.stream().filter(name -> !name.equals(BRIEF))
+                .map(name -> Measured.valueOf(name.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Measured.class)));
     }
 

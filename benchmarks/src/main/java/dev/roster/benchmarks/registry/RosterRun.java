@@ -38,10 +38,12 @@ final class RosterRun {
             run.run.fill();
             run.run.lookUp();
             run.watch();
-            run.renewTogether();
-            run.run.renew();
-            run.run.lookUp("lookups of a service of 10 by the handler /s", "lookup of 10 by the handler",
-                    catalog::lookupByHandler, settings.scale()::anySmall);
+            if (!settings.brief()) {
+                run.renewTogether();
+                run.run.renew();
+                run.run.lookUp("lookups of a service of 10 by the handler /s", "lookup of 10 by the handler",
+                        catalog::lookupByHandler, settings.scale()::anySmall);
+            }
             run.run.finish();
         }
     }
@@ -72,6 +74,9 @@ final class RosterRun {
             }).toList());
             // First what all see: thousands of events of each server warm up the way to those who watch.
             register(streams, Visibility.ALL, scale.instances(), settings.watchers(), scale::services);
+            if (settings.brief()) {
+                return;
+            }
             register(streams, Visibility.FEW, scale.instances() + Visibility.ALL.changes(), settings.watchersOfEach(),
                     () -> settings.anyFollowed(ThreadLocalRandom.current()));
         }

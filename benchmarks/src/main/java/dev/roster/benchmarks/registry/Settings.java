@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
  * @param measured how long each operation is measured
  * @param watchers how many streams are open
  * @param directory where the rivals keep their data
+ * @param brief whether no more is measured than registrations, lookups at all servers, and a change that all watchers see
  */
-record Settings(Scale scale, Duration measured, int watchers, Path directory) {
+record Settings(Scale scale, Duration measured, int watchers, Path directory, boolean brief) {
 
     /** Clients of which each waits for its answer. */
     static final int CLIENTS = 32;

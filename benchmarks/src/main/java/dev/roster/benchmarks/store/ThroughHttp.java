@@ -39,7 +39,7 @@ public final class ThroughHttp {
     private static final int WARM_UP_CLIENTS = 16;
 
     /** Operations before Roster is measured: its JVM and that of the client have to compile. */
-    private static final long LEAST_WARM_UP = 80_000;
+    private static final long LEAST_WARM_UP = 70_000;
     /** Operations before etcd is measured: only the client has to compile. */
     private static final long LEAST_WARM_UP_OF_ETCD = 10_000;
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(90);
