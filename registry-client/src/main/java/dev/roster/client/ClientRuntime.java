@@ -4,7 +4,7 @@ import dev.roster.api.registry.InstanceRegistration;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,8 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** What the views of one client share: connections, threads, the stream and the kept instances. Owns and ends its threads. */
@@ -192,7 +193,7 @@ final class ClientRuntime {
         if (sslContext != null) {
             http.sslContext(sslContext);
         } else if (settings.addresses.stream().allMatch(address -> "http".equalsIgnoreCase(address.getScheme()))) {
-            http.sslContext(unusedTls()).sslParameters(new SSLParameters());
+            http.sslContext(unusedTls());
         }
         ProxySelector proxy = settings.proxy;
         if (proxy != null) {
@@ -204,8 +205,10 @@ final class ClientRuntime {
     /** Without one the JDK's client would make the default context, and read all certificates that the JVM trusts. */
     private static SSLContext unusedTls() {
         try {
-            return SSLContext.getInstance("TLS");
-        } catch (NoSuchAlgorithmException e) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[0], new TrustManager[0], null);
+            return context;
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has TLS", e);
         }
     }
