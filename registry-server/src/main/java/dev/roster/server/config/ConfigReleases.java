@@ -70,6 +70,9 @@ public final class ConfigReleases {
     /** Longest document that is parsed in some tenths of a millisecond. */
     private static final int LIGHT_CHARACTERS = 2048;
 
+    /** Aliases, several documents, placeholders, what Spring Boot is run for, and escapes that could spell any of it. */
+    private static final Pattern MAY_TAKE_LONG = Pattern.compile("\\*|---|\\$\\{|(?i:spring)|\\\\");
+
     /** Items that a line of the log names. */
     private static final int MAX_NAMED = 10;
 
@@ -122,16 +125,16 @@ public final class ConfigReleases {
 
     /**
      * Tells whether publishing a document surely takes no longer than other requests do. It is short and cannot unfold, has no secrets,
-     * is checked against no schema, and goes to no repository.
+     * is checked against no schema or quota, and goes to no repository.
      */
     public boolean isLight(ItemKey item, String content) {
-        // An asterisk may be an alias of YAML, and Spring Boot is run for each of several documents.
-        if (content.length() > LIGHT_CHARACTERS || content.contains("*") || content.contains("---")
+        if (content.length() > LIGHT_CHARACTERS || MAY_TAKE_LONG.matcher(content).find()
                 || SecretText.concerns(content)) {
             return false;
         }
         ReadView view = store.view();
         return view.find(GitMark.of(item.namespace())).isEmpty()
+                && NamespaceQuota.of(view, item.namespace()).items() == NamespaceQuota.NONE
                 && !new DocumentChecks(view).hasRulesFor(item.namespace(), item.name().value());
     }
 

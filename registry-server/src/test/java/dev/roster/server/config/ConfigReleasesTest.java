@@ -53,7 +53,7 @@ class ConfigReleasesTest {
     void takesOnlyShortPlainDocumentsWithoutRulesForLight() {
         assertThat(releases.isLight(ITEM, "a: 1")).isTrue();
         for (String content : List.of("a: " + "1".repeat(3000), "a: &a [1]\nb: *a", "a: 1\n---\na: 2",
-                "a: '{secret}b'")) {
+                "a: '{secret}b'", "a: ${b}", "Spring.main.x: 1", "a: \"\\x24\"")) {
             assertThat(releases.isLight(ITEM, content)).as(content).isFalse();
         }
 

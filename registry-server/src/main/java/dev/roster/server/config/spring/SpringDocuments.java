@@ -59,11 +59,12 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
     }
 
     /**
-     * Tells whether Spring Boot reads a text and finds no conditions in it, if one parse can tell: it is short, and has no alias. False
+     * Tells whether Spring Boot reads a text and finds no conditions in it, if one parse can tell: it is short, and has no alias or tag. False
      * says nothing.
      */
     static boolean isPlainlyReadable(DocumentFormat format, String content) {
-        if (!hasProperties(format) || content.length() > SHORT_CHARACTERS || content.contains("*")) {
+        if (!hasProperties(format) || content.length() > SHORT_CHARACTERS || content.contains("*")
+                || content.contains("!")) {
             return false;
         }
         try {
