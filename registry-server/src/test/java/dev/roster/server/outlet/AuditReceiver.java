@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ServerSocketFactory;
@@ -15,12 +16,13 @@ import javax.net.ServerSocketFactory;
 final class AuditReceiver implements AutoCloseable {
     final List<String> messages = new CopyOnWriteArrayList<>();
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final ServerSocket server;
     private volatile boolean reading = true;
 
     AuditReceiver(ServerSocketFactory factory, int port) throws IOException {
         server = factory.createServerSocket(port, 10, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(this::accept);
+        threads.add(Thread.ofVirtual().start(this::accept));
     }
 
     int port() {
@@ -38,7 +40,7 @@ final class AuditReceiver implements AutoCloseable {
                 Socket connection = server.accept();
                 connections.add(connection);
                 if (reading) {
-                    Thread.ofVirtual().start(() -> read(connection));
+                    threads.add(Thread.ofVirtual().start(() -> read(connection)));
                 }
             }
         } catch (IOException e) {
@@ -68,6 +70,14 @@ final class AuditReceiver implements AutoCloseable {
         server.close();
         for (Socket connection : connections) {
             connection.close();
+        }
+        // A socket in which a virtual thread waits stays open until that thread has noticed.
+        try {
+            for (Thread thread : threads) {
+                thread.join(Duration.ofSeconds(10));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
