@@ -61,7 +61,7 @@ import org.slf4j.LoggerFactory;
  * was acknowledged meanwhile, and does nothing: the later acknowledged registration wins.
  * </ul>
  * Of two registrations at the same time the transactions are carried out one after the other. The second one's condition
- * fails; it looks again and then replaces the first. So a lease is revoked only when no key is attached to it, or ever will be.
+ * fails; it looks again and then replaces the first. A lease is revoked only when it has no key and can never get one.
  *
  * <p>A heartbeat finds the lease through the key, so it renews whichever registration is in force; it writes nothing.
  *
@@ -75,7 +75,7 @@ public final class ServiceCatalog {
     /** Most instances renewed by one call: those of a host, or of a proxy for many. */
     public static final int MAX_RENEWED_TOGETHER = 1000;
 
-    /** A registration that takes this part of its time to live, by division, renews the lease that it has kept once more. */
+    /** A registration that takes a tenth of its time to live renews the lease that it has kept once more. */
     private static final int SLOW_PART = 10;
 
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");
