@@ -106,9 +106,10 @@ class TakeOverCommandTest extends ServerTest {
 
     @Test
     void goesOnAfterAKeyThatIsRefusedAndFailsInTheEnd() {
-        answers.put("/v1/kv/long/", "[{\"Key\": \"long/%s\"}, {\"Key\": \"long/b\"}]".formatted("a".repeat(2000)));
+        answers.put("/v1/kv/taken-long/",
+                "[{\"Key\": \"taken-long/%s\"}, {\"Key\": \"taken-long/b\"}]".formatted("a".repeat(2000)));
 
-        assertThat(run(1, "consul-kv", "--prefix=long/")).contains("failed to add long/aaa",
+        assertThat(run(1, "consul-kv", "--prefix=taken-long/")).contains("failed to add taken-long/aaa",
                 "1 changed, 0 skipped, 1 failed");
     }
 

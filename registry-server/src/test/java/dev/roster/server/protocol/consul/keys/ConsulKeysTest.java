@@ -127,7 +127,7 @@ class ConsulKeysTest extends ServerTest {
         assertThat(call("PUT", "kv/long/value", "x".repeat(Entry.MAX_VALUE_BYTES + 1)).statusCode()).isEqualTo(413);
 
         assertThat(call("PUT", "session/destroy/" + id, "").body()).isEqualTo("true");
-        assertThat(call("GET", "kv/long/?keys", "").statusCode()).isEqualTo(404);
+        assertThat(told(call("GET", "kv/long/?keys", ""))).startsWith("404");
     }
 
     @ParameterizedTest
