@@ -11,12 +11,9 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.Command.GrantLease;
-import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -26,16 +23,12 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
-import dev.roster.server.store.StoreException.StoreOverloadedException;
-import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Value;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -75,16 +68,13 @@ public final class ServiceCatalog {
     /** Most instances renewed by one call: those of a host, or of a proxy for many. */
     public static final int MAX_RENEWED_TOGETHER = 1000;
 
-    /** A registration that takes a tenth of its time to live renews the lease that it has kept once more. */
-    private static final int SLOW_PART = 10;
-
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");
 
     private static final Logger log = LoggerFactory.getLogger(ServiceCatalog.class);
 
     private final Store store;
     private final InstantSource clock;
-    private final RandomGenerator random;
+    private final InstanceLeases leases;
     private final RegistryRules rules;
     private final InstanceCount instanceCount;
     private final Heartbeats heartbeats;
@@ -107,7 +97,7 @@ public final class ServiceCatalog {
         this.instanceCount = new InstanceCount(clock);
         this.store = store;
         this.clock = clock;
-        this.random = random;
+        this.leases = new InstanceLeases(store, clock, random);
         this.heartbeats = new Heartbeats(store);
         this.updates = new InstanceUpdates(store);
     }
@@ -264,7 +254,7 @@ public final class ServiceCatalog {
         caller.require(Role.APPLICATION, instance.service().place());
         GuardedWrite.Changed removed = GuardedWrite.change(store, instance,
                 _ -> new DeleteKeys(RegistryKeys.of(instance)));
-        abandon(removed.before().lease());
+        leases.abandon(removed.before().lease());
         return Objects.requireNonNull(removed.revision()).value();
     }
 
@@ -281,7 +271,7 @@ public final class ServiceCatalog {
                             ? new DeleteKeys(RegistryKeys.of(instance))
                             : null);
             if (changed.revision() != null) {
-                abandon(changed.before().lease());
+                leases.abandon(changed.before().lease());
             }
         } catch (InstanceNotFoundException e) {
             log.debug("Instance {} is gone already", instance);
@@ -351,69 +341,32 @@ public final class ServiceCatalog {
         Key key = RegistryKeys.of(which);
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
-        Duration ttl = registration.ttl();
-        Instant began = clock.instant();
-        LeaseId kept = ttl == null ? LeaseId.NONE : renewedLease(seen.instance(), ttl);
-        boolean draws = ttl != null && kept.isNone();
-        LeaseId lease = draws ? drawLease() : kept;
-        CompletableFuture<?> granted = ttl != null && draws
-                ? store.grantWithNext(new GrantLease(lease, ttl))
-                : CompletableFuture.completedFuture(lease);
-        Operation write = new PutKey(key, value, lease);
+        InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl());
+        Operation write = new PutKey(key, value, lease.id());
         Operation[] changes = removed == null
                 ? new Operation[]{write}
                 : new Operation[]{write, new DeleteKeys(removed)};
-        CompletableFuture<TxnResult> put = store
-                .commit(GuardedWrite.ifUnchanged(key, seen.instance(), hostOf(which, registration),
-                        seen.host(), changes));
         TxnResult result;
         try {
-            result = Outcome.await(put);
+            result = Outcome.await(store.commit(
+                    GuardedWrite.ifUnchanged(key, seen.instance(), hostOf(which, registration), seen.host(), changes)));
         } catch (LeaseNotFoundException e) {
             // The grant was refused, so its reason is the one to tell; or the lease has lapsed on the way: try again.
-            Outcome.await(granted);
+            Outcome.await(lease.granted());
             return new Attempt(null, seen);
         }
         if (!result.succeeded()) {
-            if (draws) {
-                abandon(lease);
-            }
+            leases.giveBack(lease);
             return new Attempt(null, new Seen(GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
         }
-        if (ttl != null && !draws && !clock.instant().isBefore(began.plus(ttl.dividedBy(SLOW_PART)))
-                && hasEnded(kept)) {
-            // The write took much of the time that was renewed before it, and what was left has run out.
+        if (leases.hasEnded(lease)) {
             return new Attempt(null, seen);
         }
         KeyValue replaced = seen.instance();
-        if (replaced != null && !replaced.lease().equals(lease)) {
-            abandon(replaced.lease());
+        if (replaced != null && !replaced.lease().equals(lease.id())) {
+            leases.abandon(replaced.lease());
         }
         return new Attempt(new Registered(instance.at(result.revision().value()), replaced != null), seen);
-    }
-
-    /** Renews the lease of an instance and returns it, if it has this time to live; otherwise, or if that fails, returns none. */
-    private LeaseId renewedLease(@Nullable KeyValue instance, Duration ttl) {
-        if (instance == null || store.findLease(instance.lease()).filter(lease -> lease.ttl().equals(ttl)).isEmpty()) {
-            return LeaseId.NONE;
-        }
-        try {
-            return Outcome.await(store.keepAlive(List.of(instance.lease()))).isEmpty()
-                    ? instance.lease()
-                    : LeaseId.NONE;
-        } catch (StoreUnavailableException | StoreOverloadedException e) {
-            // A keep-alive does not wait for a leader, but a grant does.
-            return LeaseId.NONE;
-        }
-    }
-
-    /** Renews a lease, and tells whether that came too late. Without a leader none ends, and the next one renews all. */
-    private boolean hasEnded(LeaseId lease) {
-        try {
-            return !Outcome.await(store.keepAlive(List.of(lease))).isEmpty();
-        } catch (StoreUnavailableException | StoreOverloadedException e) {
-            return false;
-        }
     }
 
     private RegisteredInstance registered(InstanceKey key, Seen seen, Registration registration) {
@@ -425,23 +378,6 @@ public final class ServiceCatalog {
                 : InstanceRecord.read(before).registeredAgain(registration, now,
                         new RegistryView(store.view()).flapRules(key.service()));
         return instance.with(instance.interventions().during(host == null ? null : HostRecord.read(host)), now);
-    }
-
-    private LeaseId drawLease() {
-        long id = random.nextLong();
-        return id == LeaseId.NONE.value() ? drawLease() : new LeaseId(id);
-    }
-
-    /** Ends a lease that no key is attached to. It would end by itself: this only saves the store keeping it. */
-    private void abandon(LeaseId lease) {
-        if (lease.isNone()) {
-            return;
-        }
-        CompletableFuture<?> _ = store.revoke(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
-            if (failure != null) {
-                log.debug("Lease {} is left to lapse", lease, failure);
-            }
-        });
     }
 
     /**
