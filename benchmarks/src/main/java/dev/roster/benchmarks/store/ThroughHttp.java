@@ -43,6 +43,8 @@ public final class ThroughHttp {
     /** Operations before etcd is measured: only the client has to compile. */
     private static final long LEAST_WARM_UP_OF_ETCD = 10_000;
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(90);
+    /** On a noisy machine a rate is never steady, and etcd gains nothing by waiting for that. */
+    private static final Duration LONGEST_WARM_UP_OF_ETCD = Duration.ofSeconds(8);
 
     private static final String VALUE = "0123456789".repeat(20);
 
@@ -121,7 +123,9 @@ public final class ThroughHttp {
             return;
         }
         for (Edge edge : edges) {
-            WarmUp.until(edge instanceof RosterEdge ? LEAST_WARM_UP : LEAST_WARM_UP_OF_ETCD, LONGEST_WARM_UP,
+            boolean compiles = edge instanceof RosterEdge;
+            WarmUp.until(compiles ? LEAST_WARM_UP : LEAST_WARM_UP_OF_ETCD,
+                    compiles ? LONGEST_WARM_UP : LONGEST_WARM_UP_OF_ETCD,
                     () -> measure(edge, WARM_UP_CLIENTS, WarmUp.WINDOW.toNanos(), call));
         }
         for (int clients : CLIENTS) {
