@@ -24,10 +24,10 @@ record Adoption(int clients, int well, int failed, @Nullable ItemClient example,
     private static final int MAX_NAMED = 5;
 
     /** What a version is to its item. Its text is {@code config.standing.<name>}. */
-    enum Standing {
+    enum VersionState {
         CURRENT, GRAY, BEHIND, WITHDRAWN;
 
-        static Standing of(long version, long current, @Nullable GrayRelease gray) {
+        static VersionState of(long version, long current, @Nullable GrayRelease gray) {
             if (version <= current) {
                 return version == current ? CURRENT : BEHIND;
             }
@@ -52,7 +52,7 @@ record Adoption(int clients, int well, int failed, @Nullable ItemClient example,
      * @param others names of some of those without
      * @param reportedAt the latest news from any, null if none is named
      */
-    record Group(long version, Standing standing, int clients, List<ItemClient> failing, List<String> others,
+    record Group(long version, VersionState standing, int clients, List<ItemClient> failing, List<String> others,
             @Nullable Instant reportedAt) {
         public int unnamed() {
             return clients - failing.size() - others.size();
@@ -64,10 +64,10 @@ record Adoption(int clients, int well, int failed, @Nullable ItemClient example,
         List<Group> groups = new ArrayList<>();
         int well = counts.applied();
         for (AdoptedVersion version : counts.versions()) {
-            Standing standing = Standing.of(version.version(), counts.version(), gray);
+            VersionState standing = VersionState.of(version.version(), counts.version(), gray);
             List<ItemClient> running = named.stream().filter(client -> client.appliedVersion() == version.version())
                     .toList();
-            if (standing == Standing.GRAY) {
+            if (standing == VersionState.GRAY) {
                 well += version.clients() - (int) running.stream().filter(Adoption::fails).count();
             }
             if (version.clients() > 0) {
@@ -84,7 +84,7 @@ record Adoption(int clients, int well, int failed, @Nullable ItemClient example,
         return clients - well - failed;
     }
 
-    private static Group group(AdoptedVersion version, Standing standing, List<ItemClient> running) {
+    private static Group group(AdoptedVersion version, VersionState standing, List<ItemClient> running) {
         return new Group(version.version(), standing, version.clients(),
                 running.stream().filter(Adoption::fails).limit(MAX_NAMED).toList(),
                 running.stream().filter(client -> !fails(client)).limit(MAX_NAMED).map(ItemClient::client).toList(),

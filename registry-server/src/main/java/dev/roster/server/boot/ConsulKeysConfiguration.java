@@ -14,9 +14,9 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.protocol.consul.keys.BlockingReads;
 import dev.roster.server.protocol.consul.keys.KvEndpoints;
 import dev.roster.server.protocol.consul.keys.SessionEndpoints;
-import dev.roster.server.protocol.consul.keys.Sightings;
 import dev.roster.server.protocol.consul.keys.TxnEndpoint;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.settings.ProtocolProperties;
@@ -78,24 +78,24 @@ class ConsulKeysConfiguration {
 
     @Bean
     @ConditionalOnProtocol(Protocol.CONSUL)
-    Sightings consulSightings(Queries queries, @Qualifier("watchExecutor") Executor executor) {
-        return new Sightings(queries, executor);
+    BlockingReads consulBlockingReads(Queries queries, @Qualifier("watchExecutor") Executor executor) {
+        return new BlockingReads(queries, executor);
     }
 
     @Bean
     @ConditionalOnProtocol(Protocol.CONSUL)
-    Routes consulKeyRoutes(Router router, Entries entries, Sightings sightings, Store store, KeyQuota quota,
+    Routes consulKeyRoutes(Router router, Entries entries, BlockingReads reads, Store store, KeyQuota quota,
             Scans scans, ClusterView cluster) {
         EntryTransactions transactions = new EntryTransactions(store, namespace, quota, scans);
-        return router.routes(Stream.concat(new KvEndpoints(entries, transactions, sightings).all().stream(),
+        return router.routes(Stream.concat(new KvEndpoints(entries, transactions, reads).all().stream(),
                 new TxnEndpoint(transactions, cluster).all().stream()).toList());
     }
 
     @Bean
     @ConditionalOnProtocol(Protocol.CONSUL)
-    Routes consulSessionRoutes(Router router, EntrySessions sessions, Sightings sightings, NodeChecks checks,
+    Routes consulSessionRoutes(Router router, EntrySessions sessions, BlockingReads reads, NodeChecks checks,
             ProtocolProperties protocols) {
         return router
-                .routes(new SessionEndpoints(sessions, sightings, checks, protocols.consul().sessionTimeout()).all());
+                .routes(new SessionEndpoints(sessions, reads, checks, protocols.consul().sessionTimeout()).all());
     }
 }

@@ -78,7 +78,7 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Gates gates(ProtocolProperties properties, KnownCallers callers, ConcurrencyLimits shares, BodyBudget bodies,
+    Gates gates(ProtocolProperties properties, KnownCallers callers, ConcurrencyLimits concurrency, BodyBudget bodies,
             LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, CatchUp catchUp, MeterRegistry meters) {
@@ -86,7 +86,7 @@ class ProtocolConfiguration {
         properties.protocols()
                 .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
         return new Gates(namespaces,
-                new Gates.Parts(callers, shares, bodies, lasting, audit, uses, problems, catchUp,
+                new Gates.Parts(callers, concurrency, bodies, lasting, audit, uses, problems, catchUp,
                         Thread::startVirtualThread,
                         meters));
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param limit how many permits there are in all; null says that it is a semaphore that nobody has made yet
  * @param claims in their order
  */
-public record ClaimLine(ClaimTarget target, long revision, @Nullable Integer limit, List<StandingClaim> claims) {
+public record ClaimLine(ClaimTarget target, long revision, @Nullable Integer limit, List<StoredClaim> claims) {
     private static final int DEFINITION_VERSION = 1;
 
     public ClaimLine {
@@ -30,8 +30,8 @@ public record ClaimLine(ClaimTarget target, long revision, @Nullable Integer lim
     }
 
     static ClaimLine read(ReadView view, ClaimTarget target) {
-        List<StandingClaim> claims = view.read(CoordinationKeys.claims(target), Integer.MAX_VALUE).keys().stream()
-                .map(StandingClaim::read).sorted(Comparator.comparingLong(StandingClaim::created)).toList();
+        List<StoredClaim> claims = view.read(CoordinationKeys.claims(target), Integer.MAX_VALUE).keys().stream()
+                .map(StoredClaim::read).sorted(Comparator.comparingLong(StoredClaim::created)).toList();
         return new ClaimLine(target, view.revision().value(), limit(view, target), claims);
     }
 
@@ -68,11 +68,11 @@ public record ClaimLine(ClaimTarget target, long revision, @Nullable Integer lim
 
     /** Returns how many permits are held. */
     public int taken() {
-        return claims.stream().limit(holding()).mapToInt(StandingClaim::permits).sum();
+        return claims.stream().limit(holding()).mapToInt(StoredClaim::permits).sum();
     }
 
     /** Returns a claim, if it stands. */
-    public Optional<StandingClaim> find(ClaimId id) {
+    public Optional<StoredClaim> find(ClaimId id) {
         return claims.stream().filter(claim -> claim.id().equals(id)).findFirst();
     }
 

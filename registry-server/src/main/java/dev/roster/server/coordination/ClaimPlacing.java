@@ -51,7 +51,7 @@ final class ClaimPlacing {
                             .orElseThrow(() -> new SessionNotFoundException(terms.session()))
                     : own;
             ClaimLine line = ClaimLine.read(view, target);
-            Optional<StandingClaim> standing = line.find(id);
+            Optional<StoredClaim> standing = line.find(id);
             CoordinationException refusal = standing.isPresent() ? null : refusal(line, terms);
             if (standing.isEmpty() && refusal == null) {
                 if (commit(view, line, id, terms, session)) {
@@ -68,7 +68,7 @@ final class ClaimPlacing {
         }
     }
 
-    private static void check(ClaimTarget target, Optional<StandingClaim> standing,
+    private static void check(ClaimTarget target, Optional<StoredClaim> standing,
             @Nullable CoordinationException refusal, ClaimTerms terms) {
         if (refusal != null) {
             throw refusal;
@@ -107,7 +107,7 @@ final class ClaimPlacing {
         if (!target.kind().isExclusive()) {
             define(view, target, terms.limit(), compares, operations);
         }
-        operations.add(new PutKey(key, StandingClaim.write(session, terms.permits(), terms.value(), clock.instant()),
+        operations.add(new PutKey(key, StoredClaim.write(session, terms.permits(), terms.value(), clock.instant()),
                 session.id().lease()).withoutPrevious());
         try {
             return Outcome.await(store.commit(new Txn(compares, operations, List.of()))).succeeded();

@@ -154,7 +154,7 @@ public final class Claims {
      * @param revision the store revision of the change
      * @param wasOfCaller whether it was of the caller itself
      */
-    public record EndedClaim(StandingClaim claim, long revision, boolean wasOfCaller) {}
+    public record EndedClaim(StoredClaim claim, long revision, boolean wasOfCaller) {}
 
     /**
      * Replaces what others are shown of a claim that holds.
@@ -174,13 +174,13 @@ public final class Claims {
     }
 
     private EndedClaim change(Caller caller, ClaimTarget target, ClaimId id,
-            BiFunction<ReadView, StandingClaim, Operation> operation) {
+            BiFunction<ReadView, StoredClaim, Operation> operation) {
         Key key = CoordinationKeys.of(target, id);
         return OptimisticChange.byTheReplica(store, (view, isPresent) -> {
             @Nullable
             KeyValue stored = view.find(key).orElse(null);
             if (stored != null) {
-                StandingClaim claim = StandingClaim.read(stored);
+                StoredClaim claim = StoredClaim.read(stored);
                 boolean own = claim.owner().equals(caller.name());
                 if (!own) {
                     caller.require(Role.EDITOR, target.place());
@@ -197,7 +197,7 @@ public final class Claims {
         }).orElseThrow(() -> new CoordinationContendedException(target.toString()));
     }
 
-    private static Operation proclaimed(ReadView view, ClaimTarget target, StandingClaim claim, String value) {
+    private static Operation proclaimed(ReadView view, ClaimTarget target, StoredClaim claim, String value) {
         if (!ClaimLine.read(view, target).isHeld(claim.id())) {
             throw new NotHeldException(target, claim.id());
         }
@@ -252,7 +252,7 @@ public final class Claims {
      * @param line all claims of the name
      * @param claim the claim, which is among them
      */
-    public record ClaimStatus(ClaimLine line, StandingClaim claim) {
+    public record ClaimStatus(ClaimLine line, StoredClaim claim) {
 
         /** Tells whether it holds. */
         public boolean isHeld() {

@@ -43,7 +43,7 @@ public final class Semaphores {
         caller.require(Role.EDITOR, target.place());
         ClaimTerms.checkLimit(limit);
         change(target, line -> {
-            int greatest = line.claims().stream().mapToInt(StandingClaim::permits).max().orElse(0);
+            int greatest = line.claims().stream().mapToInt(StoredClaim::permits).max().orElse(0);
             if (line.taken() > limit || greatest > limit) {
                 throw new StillInUseException(target.toString());
             }

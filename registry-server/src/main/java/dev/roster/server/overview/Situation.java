@@ -72,7 +72,7 @@ public record Situation(List<ServiceHealth> services, List<ItemAdoption> items, 
     }
 
     /** Returns for each owner how much needs attention in {@linkplain #of its part}. */
-    public ServiceHealth.Spread owners() {
+    public ServiceHealth.Distribution owners() {
         Map<ItemName, String> owners = itemOwners();
         Map<String, Integer> counts = new TreeMap<>();
         Consumer<String> count = owner -> counts.merge(owner, 1, Integer::sum);
@@ -80,7 +80,7 @@ public record Situation(List<ServiceHealth> services, List<ItemAdoption> items, 
         failedItems().forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
-        return ServiceHealth.Spread.of(counts);
+        return ServiceHealth.Distribution.of(counts);
     }
 
     private Map<ItemName, String> itemOwners() {

@@ -27,7 +27,7 @@ public final class Gates {
      *
      * @param threads gives a thread to each task that may block
      */
-    public record Parts(KnownCallers callers, ConcurrencyLimits shares, BodyBudget bodies, LastingCalls lasting,
+    public record Parts(KnownCallers callers, ConcurrencyLimits concurrency, BodyBudget bodies, LastingCalls lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, CatchUp catchUp,
             Executor threads, MeterRegistry meters) {}

@@ -129,10 +129,10 @@ final class Passage<T> {
         }
         takeShare(known.holder());
         if (operation.isLasting()) {
-            namespaceShare = parts.shares().namespaceStreams().take(scope.namespace());
+            namespaceShare = parts.concurrency().namespaceStreams().take(scope.namespace());
             parts.lasting().add(this, caller);
         } else if (!operation.isOpen()) {
-            namespaceShare = parts.shares().namespaceRequests().take(scope.namespace());
+            namespaceShare = parts.concurrency().namespaceRequests().take(scope.namespace());
         }
         if (operation.isBlocking()) {
             gate.onOwnThread(() -> step(() -> serve(caller)));
@@ -226,7 +226,7 @@ final class Passage<T> {
     }
 
     private CallerQuota quota() {
-        return operation.isLasting() ? parts.shares().callerStreams() : parts.shares().callerRequests();
+        return operation.isLasting() ? parts.concurrency().callerStreams() : parts.concurrency().callerRequests();
     }
 
     private long nowNanos() {

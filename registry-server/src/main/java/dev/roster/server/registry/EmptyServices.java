@@ -34,7 +34,7 @@ public final class EmptyServices {
     private final Duration keep;
     private final LongSupplier nanoTime;
     private final Counter removed;
-    private Map<ServiceKey, Sighting> empty = new HashMap<>();
+    private Map<ServiceKey, EmptySince> empty = new HashMap<>();
 
     /**
      * Makes it.
@@ -57,24 +57,24 @@ public final class EmptyServices {
      * @param revision of its definition: who defines it anew gives it its time again
      * @param nanos when
      */
-    private record Sighting(long revision, long nanos) {}
+    private record EmptySince(long revision, long nanos) {}
 
     /** Looks at every service. */
     public void sweep() {
         long now = nanoTime.getAsLong();
-        Map<ServiceKey, Sighting> next = new HashMap<>();
+        Map<ServiceKey, EmptySince> next = new HashMap<>();
         new RegistryView(store.view()).forEachEmptyService(service -> {
             if (!service.definition().persistent()) {
-                Sighting before = empty.get(service.key());
+                EmptySince before = empty.get(service.key());
                 next.put(service.key(), before != null && before.revision() == service.revision()
                         ? before
-                        : new Sighting(service.revision(), now));
+                        : new EmptySince(service.revision(), now));
             }
         });
         empty = next;
-        next.forEach((service, sighting) -> {
-            if (now - sighting.nanos() >= keep.toNanos()) {
-                remove(service, sighting.revision());
+        next.forEach((service, since) -> {
+            if (now - since.nanos() >= keep.toNanos()) {
+                remove(service, since.revision());
             }
         });
     }

@@ -3,7 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.Concern.Need;
 import dev.roster.server.registry.HealthQuestion.Position;
-import dev.roster.server.registry.ServiceHealth.Spread;
+import dev.roster.server.registry.ServiceHealth.Distribution;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
@@ -97,7 +97,7 @@ public final class HealthSurvey {
         return needs;
     }
 
-    private static Spread owners(List<ServiceHealth> services) {
+    private static Distribution owners(List<ServiceHealth> services) {
         Map<String, Integer> owners = new TreeMap<>();
         for (ServiceHealth service : services) {
             String owner = service.owner();
@@ -105,7 +105,7 @@ public final class HealthSurvey {
                 owners.merge(owner, 1, Integer::sum);
             }
         }
-        return Spread.of(owners);
+        return Distribution.of(owners);
     }
 
     /** What was found in a namespace at a revision. */
@@ -194,7 +194,7 @@ public final class HealthSurvey {
      * @param similar names that are nearly what was looked for, when nothing contains it
      */
     public record Listing(long revision, int total, int before, List<ServiceHealth> services,
-            Map<Need, Integer> needs, Spread owners, List<String> similar) {
+            Map<Need, Integer> needs, Distribution owners, List<String> similar) {
         public Listing {
             services = List.copyOf(services);
             needs = Map.copyOf(needs);

@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param words what a search looks at, in lower case
  * @param addresses what a search for instances looks at
  */
-public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int instances, int healthy, Spread versions,
-        Spread zones, @Nullable Instant changedAt, @Nullable String owner, String words, InstanceAddresses addresses) {
+public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int instances, int healthy,
+        Distribution versions,
+        Distribution zones, @Nullable Instant changedAt, @Nullable String owner, String words,
+        InstanceAddresses addresses) {
 
     /** Returns whether it needs somebody. */
     public Need need() {
@@ -34,18 +36,18 @@ public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int insta
      * @param values how many values there are; instances that say nothing have none
      * @param most the most frequent of them, to {@value #MAX_PARTS}, first those of most instances
      */
-    public record Spread(int values, List<Part> most) {
+    public record Distribution(int values, List<Part> most) {
 
         /** Most values that are told: a list has no room for more. */
         public static final int MAX_PARTS = 10;
 
-        public Spread {
+        public Distribution {
             most = List.copyOf(most);
         }
 
         /** Returns the most frequent values; those that are as frequent are in the order of the map. */
-        public static Spread of(Map<String, Integer> counts) {
-            return new Spread(counts.size(), counts.entrySet().stream()
+        public static Distribution of(Map<String, Integer> counts) {
+            return new Distribution(counts.size(), counts.entrySet().stream()
                     .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_PARTS)
                     .map(entry -> new Part(entry.getKey(), entry.getValue())).toList());
         }

@@ -3,7 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.registry.Concern.Kind;
 import dev.roster.server.registry.Interventions.HostMaintenance;
 import dev.roster.server.registry.Interventions.OperatorOverride;
-import dev.roster.server.registry.ServiceHealth.Spread;
+import dev.roster.server.registry.ServiceHealth.Distribution;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +27,8 @@ final class ServiceJudge {
         Map<String, Integer> versions = count(instances, SharedTrait.Kind.VERSION);
         String owner = service.definition().owner();
         return new ServiceHealth(service.key(), concern(service, healthy), instances.size(), healthy,
-                Spread.of(versions),
-                Spread.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
+                Distribution.of(versions),
+                Distribution.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
                 words(service.key(), owner, versions), InstanceAddresses.of(instances));
     }
 

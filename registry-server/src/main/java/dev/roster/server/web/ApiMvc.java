@@ -17,16 +17,16 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     private final AuditLog audit;
     private final TokenUses uses;
-    private final ConcurrencyLimits shares;
+    private final ConcurrencyLimits concurrency;
     private final HeavyCalls work;
     private final CatchUp catchUp;
 
-    ApiMvc(AuditLog audit, TokenUses uses, ConcurrencyLimits shares, HeavyCalls work, CatchUp catchUp) {
+    ApiMvc(AuditLog audit, TokenUses uses, ConcurrencyLimits concurrency, HeavyCalls work, CatchUp catchUp) {
         this.catchUp = catchUp;
         this.uses = uses;
         this.work = work;
         this.audit = audit;
-        this.shares = shares;
+        this.concurrency = concurrency;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(new ShareInterceptor(shares)).addPathPatterns("/api/**");
+        registry.addInterceptor(new ConcurrencyInterceptor(concurrency)).addPathPatterns("/api/**");
         // Operators ask a member that does not catch up what it knows of the cluster.
         registry.addInterceptor(catchUp.ofReads()).addPathPatterns("/api/**").excludePathPatterns("/api/v1/cluster",
                 "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");

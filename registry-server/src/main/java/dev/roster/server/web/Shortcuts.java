@@ -39,13 +39,13 @@ public final class Shortcuts {
     private final RequestIdFilter ids;
     private final LeavingFilter departure;
     private final RevisionSource revisions;
-    private final ConcurrencyLimits shares;
+    private final ConcurrencyLimits concurrency;
     private final AuditLog audit;
     private final ProblemResolver problems;
     private final ProblemWriter writer;
 
     Shortcuts(List<Shortcut> shortcuts, DirectCalls calls, Authenticator authenticator, TokenUses uses,
-            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, ConcurrencyLimits shares,
+            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, ConcurrencyLimits concurrency,
             AuditLog audit,
             ProblemResolver problems, ProblemWriter writer) {
         this.shortcuts = List.copyOf(shortcuts);
@@ -55,7 +55,7 @@ public final class Shortcuts {
         this.ids = ids;
         this.departure = departure;
         this.revisions = revisions;
-        this.shares = shares;
+        this.concurrency = concurrency;
         this.audit = audit;
         this.problems = problems;
         this.writer = writer;
@@ -151,7 +151,7 @@ public final class Shortcuts {
         MDC.put(RequestIdFilter.MDC_KEY, attempt.id());
         Runnable taken = () -> {};
         try {
-            taken = shares.takeRequest(attempt.caller(), attempt.namespace());
+            taken = concurrency.takeRequest(attempt.caller(), attempt.namespace());
             QuickAnswer answer = work.call();
             if (answer == null) {
                 return null;

@@ -61,7 +61,7 @@ class ClaimsPropertyTest {
                         .containsExactlyElementsOf(model.stream().map(Modelled::id).toList());
                 assertThat(line.holding()).as("seed %d, step %d", seed, step).isEqualTo(holding(model));
                 assertThat(line.taken()).isLessThanOrEqualTo(LIMIT);
-                for (StandingClaim held : line.claims().subList(0, line.holding())) {
+                for (StoredClaim held : line.claims().subList(0, line.holding())) {
                     if (tokens.put(held.id().value(), held.created()) == null) {
                         assertThat(held.created()).as("seed %d, step %d", seed, step).isGreaterThan(greatest);
                         greatest = held.created();

@@ -247,7 +247,7 @@ class ClaimsTest {
     void letsObserversWaitForAnotherLeader() {
         SessionId session = coordination.open();
         coordination.claim(NIGHTLY, "a", session);
-        List<StandingClaim> seen = coordination.line(NIGHTLY).claims();
+        List<StoredClaim> seen = coordination.line(NIGHTLY).claims();
         CompletableFuture<ClaimLine> other = CompletableFuture.supplyAsync(() -> coordination.claims.awaitChange(READER,
                 NIGHTLY, line -> line.claims().equals(seen), LONG));
         awaitWaiting(1);

@@ -42,11 +42,11 @@ class StoredFormsTest {
 
     @Test
     void claim() {
-        StandingClaim claim = new StandingClaim(new ClaimId("c1"), SESSION.id(), "nightly", "ann", 2, "here", NOON, 3,
+        StoredClaim claim = new StoredClaim(new ClaimId("c1"), SESSION.id(), "nightly", "ann", 2, "here", NOON, 3,
                 5);
         check(CoordinationKeys.of(POOL, claim.id()), "coord/semaphores/default/pool!c1",
-                StandingClaim.write(SESSION, 2, "here", NOON), "01076e696768746c7903616e6e04046865726580bbef970d00",
-                StandingClaim::read, claim);
+                StoredClaim.write(SESSION, 2, "here", NOON), "01076e696768746c7903616e6e04046865726580bbef970d00",
+                StoredClaim::read, claim);
     }
 
     @Test

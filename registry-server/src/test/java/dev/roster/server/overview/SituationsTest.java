@@ -97,7 +97,7 @@ class SituationsTest {
 
         assertThat(all.failedChangeSets()).extracting(ChangeSet::key).containsExactly(key);
         assertThat(all.waitingChangeSets()).isEmpty();
-        assertThat(all.owners().most()).containsExactly(new ServiceHealth.Spread.Part(EDITOR.name(), 1));
+        assertThat(all.owners().most()).containsExactly(new ServiceHealth.Distribution.Part(EDITOR.name(), 1));
     }
 
     private void claim(String lock, String... ids) {

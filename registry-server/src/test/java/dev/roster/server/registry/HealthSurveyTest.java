@@ -33,7 +33,7 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.Concern.Need;
 import dev.roster.server.registry.HealthSurvey.Listing;
 import dev.roster.server.registry.Interventions.OperatorOverride;
-import dev.roster.server.registry.ServiceHealth.Spread;
+import dev.roster.server.registry.ServiceHealth.Distribution;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Duration;
@@ -77,7 +77,8 @@ class HealthSurveyTest {
             assertThat(service.healthy()).isEqualTo(1);
             assertThat(service.instances()).isEqualTo(2);
             assertThat(service.versions())
-                    .isEqualTo(new Spread(2, List.of(new Spread.Part("1.0", 1), new Spread.Part("1.1", 1))));
+                    .isEqualTo(new Distribution(2,
+                            List.of(new Distribution.Part("1.0", 1), new Distribution.Part("1.1", 1))));
             assertThat(service.changedAt()).isEqualTo(local.clock.instant());
         });
         assertThat(list(new HealthQuestion("", Need.ATTENTION, null, false)).services()).isEmpty();
@@ -176,7 +177,8 @@ class HealthSurveyTest {
         assertThat(names(shop)).containsExactly("shop-jobs");
         assertThat(shop.needs()).as("of this owner").isEqualTo(Map.of(Need.ATTENTION, 1, Need.WELL, 1));
         assertThat(shop.owners()).as("of those that need attention").isEqualTo(
-                new Spread(2, List.of(new Spread.Part("platform", 1), new Spread.Part("shop-team", 1))));
+                new Distribution(2,
+                        List.of(new Distribution.Part("platform", 1), new Distribution.Part("shop-team", 1))));
 
         assertThat(list(new HealthQuestion("shpo-api", null, null, false)).similar()).containsExactly("shop-api");
         assertThat(list(new HealthQuestion("zzzzzz", null, null, false)).similar()).isEmpty();

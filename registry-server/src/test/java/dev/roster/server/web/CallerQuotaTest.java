@@ -12,33 +12,33 @@ import org.junit.jupiter.api.Test;
 
 class CallerQuotaTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final CallerQuota shares = new CallerQuota("streams", 2, Duration.ofSeconds(5), meters);
+    private final CallerQuota quota = new CallerQuota("streams", 2, Duration.ofSeconds(5), meters);
 
     @Test
     void refusesACallerThatHasItsShareAndNobodyElse() {
-        shares.take("eve at 10.0.0.1");
-        shares.take("eve at 10.0.0.1");
+        quota.take("eve at 10.0.0.1");
+        quota.take("eve at 10.0.0.1");
 
-        assertThatThrownBy(() -> shares.take("eve at 10.0.0.1")).isInstanceOfSatisfying(ProblemException.class, e -> {
+        assertThatThrownBy(() -> quota.take("eve at 10.0.0.1")).isInstanceOfSatisfying(ProblemException.class, e -> {
             assertThat(e.report().kind()).isEqualTo(ProblemKind.TOO_MANY_REQUESTS);
             assertThat(e.report().retryAfter()).isEqualTo(Duration.ofSeconds(5));
             assertThat(e.report().detail()).contains("2 streams");
         });
         assertThat(meters.get("roster.caller.refused").tag("what", "streams").counter().count()).isEqualTo(1);
 
-        shares.take("eve at 10.0.0.2");
-        shares.take("ann at 10.0.0.1");
-        shares.give("eve at 10.0.0.1");
-        shares.take("eve at 10.0.0.1");
+        quota.take("eve at 10.0.0.2");
+        quota.take("ann at 10.0.0.1");
+        quota.give("eve at 10.0.0.1");
+        quota.take("eve at 10.0.0.1");
     }
 
     @Test
     void remembersNobodyWhoHasNothing() {
-        shares.take("ann");
-        shares.give("ann");
-        shares.give("ann");
+        quota.take("ann");
+        quota.give("ann");
+        quota.give("ann");
 
-        assertThat(shares.holders()).isZero();
+        assertThat(quota.holders()).isZero();
     }
 
     @Test

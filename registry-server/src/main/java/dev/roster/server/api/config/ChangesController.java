@@ -39,7 +39,7 @@ final class ChangesController {
     ResponseEntity<ConfigChanges> change(Caller caller, @PathVariable String namespace,
             @RequestBody ConfigChangesRequest request) {
         NamespaceName where = new NamespaceName(namespace);
-        List<Published> made = releases.apply(caller, ChangeReader.changes(where, request.changes()),
+        List<Published> made = releases.apply(caller, PublicationReader.changes(where, request.changes()),
                 Emergency.of(caller, where, request.emergency(), 0));
         long revision = made.getFirst().release().entry().revision();
         return ResponseEntity.ok()

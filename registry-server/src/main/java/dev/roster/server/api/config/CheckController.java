@@ -131,7 +131,8 @@ final class CheckController {
     ConfigCheck check(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestBody PublishRequest request) {
         ItemKey key = ConfigController.key(namespace, item);
-        Publication document = ChangeReader.publication("", request.format(), request.content(), request.comment());
+        Publication document = PublicationReader.publication("", request.format(), request.content(),
+                request.comment());
         ConfigChecks.Result result = checks.check(caller, key, document);
         return new ConfigCheck(result.publishable(), result.findings().stream().map(CheckController::finding).toList(),
                 result.hints().stream().map(ConfigRecords::hint).toList(),

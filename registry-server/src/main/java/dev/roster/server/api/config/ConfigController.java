@@ -99,7 +99,8 @@ final class ConfigController {
 
     private ResponseEntity<PublishedConfig> publish(Caller caller, ItemKey key, @Nullable String ifMatch,
             @Nullable String ifNoneMatch, PublishRequest request) {
-        Publication publication = ChangeReader.publication("", request.format(), request.content(), request.comment());
+        Publication publication = PublicationReader.publication("", request.format(), request.content(),
+                request.comment());
         Emergency emergency = Emergency.of(caller, key.namespace(), request.emergency(), 0);
         Published published = VersionTag.publish(ifMatch, ifNoneMatch, current(caller, key),
                 expected -> releases
@@ -120,7 +121,7 @@ final class ConfigController {
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody RollbackRequest request) {
         ItemKey key = key(namespace, item);
-        long toVersion = ChangeReader.toVersion("", request.toVersion());
+        long toVersion = PublicationReader.toVersion("", request.toVersion());
         Emergency emergency = Emergency.of(caller, key.namespace(), request.emergency(), 0);
         return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key), seen -> releases
                 .apply(caller, List.of(new ItemChange.RollBack(key, seen, toVersion, request.comment())), emergency)

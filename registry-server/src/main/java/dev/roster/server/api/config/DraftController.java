@@ -62,7 +62,7 @@ final class DraftController {
         ItemName name = new ItemName(item);
         ConfigChangeRequest change = new ConfigChangeRequest(name.value(), request.action(), request.baseVersion(),
                 request.format(), request.content(), request.toVersion(), request.comment());
-        ItemChange draft = ChangeReader.change("", key.namespace(), change);
+        ItemChange draft = PublicationReader.change("", key.namespace(), change);
         dev.roster.server.config.changeset.ChangeSet saved = VersionTag.changeSeen(ifMatch,
                 () -> sets.get(caller, key).number(), seen -> sets.saveDraft(caller, key, seen, draft));
         return ChangeSetController.answer(HttpStatus.OK, fence.current(), saved);

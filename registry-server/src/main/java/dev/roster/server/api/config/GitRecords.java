@@ -13,7 +13,7 @@ import dev.roster.server.config.git.GitLocation;
 import dev.roster.server.config.git.GitSource;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
-import dev.roster.server.config.git.GitSources.Standing;
+import dev.roster.server.config.git.GitSources.SourceStatus;
 import dev.roster.server.config.git.Remark;
 import dev.roster.server.web.ProblemException;
 import java.time.Duration;
@@ -49,21 +49,21 @@ final class GitRecords {
         return given == null ? List.of() : given;
     }
 
-    static GitStatus status(Standing standing) {
-        GitSource source = standing.source();
+    static GitStatus status(SourceStatus status) {
+        GitSource source = status.source();
         Settings settings = source.settings();
         GitLocation location = settings.location();
-        Optional<AppliedCommit> applied = Optional.ofNullable(standing.applied());
-        Optional<Fetch> fetch = Optional.ofNullable(standing.fetch());
+        Optional<AppliedCommit> applied = Optional.ofNullable(status.applied());
+        Optional<Fetch> fetch = Optional.ofNullable(status.fetch());
         return new GitStatus(location.url(), location.branch(), location.folder(), location.searchPaths(),
                 settings.pollInterval(),
                 GitStatus.Edits.valueOf(settings.edits().name()), settings.username(), source.hasPassword(),
                 location.usesSsh() ? source.publicKey() : null, settings.hostKeys(), source.hasWebhook(),
                 source.number(),
                 applied.map(one -> commit(one.commit())).orElse(null), applied.map(AppliedCommit::at).orElse(null),
-                standing.files(),
+                status.files(),
                 remarks(applied.map(AppliedCommit::notes).orElse(List.of())), fetch.map(Fetch::at).orElse(null),
-                standing.isPending(),
+                status.isPending(),
                 fetch.map(Fetch::failure).map(GitRecords::failure).orElse(null));
     }
 

@@ -59,7 +59,7 @@ final class GrayController {
         GrayPlan plan = GrayRecords.plan(request);
         Long changeSet = request.changeSet();
         if (changeSet == null) {
-            Publication publication = ChangeReader.publication("", request.format(), request.content(),
+            Publication publication = PublicationReader.publication("", request.format(), request.content(),
                     request.comment());
             return answer(HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
                     seen -> releases.start(caller, key, seen, publication, plan)));

@@ -60,9 +60,10 @@ final class WatchController {
     private final AnswerBudget budget;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
-            Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits shares, AnswerBudget budget) {
+            Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits concurrency,
+            AnswerBudget budget) {
         this.budget = budget;
-        this.load = shares.namespaceStreams();
+        this.load = concurrency.namespaceStreams();
         this.feed = feed;
         this.fence = fence;
         this.streams = streams;

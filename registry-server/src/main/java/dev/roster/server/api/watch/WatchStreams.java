@@ -45,12 +45,12 @@ final class WatchStreams implements SmartLifecycle {
     private final Counter dropped;
     private final Counter coalesced;
     private final Jitter jitter;
-    private final CallerQuota shares;
+    private final CallerQuota callerStreams;
     private volatile @Nullable ScheduledFuture<?> ticks;
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
 
-    WatchStreams(WatchLimits limits, ConcurrencyLimits shares, EventEncoder encoder, InstantSource clock,
+    WatchStreams(WatchLimits limits, ConcurrencyLimits concurrency, EventEncoder encoder, InstantSource clock,
             ScheduledExecutorService ticker,
             RandomGenerator random, MeterRegistry meters) {
         this.limits = limits;
@@ -58,7 +58,7 @@ final class WatchStreams implements SmartLifecycle {
         this.clock = clock;
         this.ticker = ticker;
         this.jitter = new Jitter(limits.maxSpread(), random);
-        this.shares = shares.callerStreams();
+        this.callerStreams = concurrency.callerStreams();
         Gauge.builder("roster.watch.streams", streams, Set::size).description("Open watch streams").register(meters);
         this.dropped = Counter.builder("roster.watch.dropped")
                 .description("Watch streams that were cut off because their reader did not keep up")
@@ -84,7 +84,7 @@ final class WatchStreams implements SmartLifecycle {
         if (streams.size() >= limits.maxStreams()) {
             throw refused("This member has " + limits.maxStreams() + " watches, its limit");
         }
-        shares.take(reader);
+        callerStreams.take(reader);
         WatchStream stream = new WatchStream(reader, access, limits, encoder, clock.instant().plus(lifetime), this);
         streams.add(stream);
         // Looked at after the stream was added: then either this sees the stop, or the stop sees the stream.
@@ -101,7 +101,7 @@ final class WatchStreams implements SmartLifecycle {
 
     void remove(WatchStream stream) {
         if (streams.remove(stream)) {
-            shares.give(stream.reader());
+            callerStreams.give(stream.reader());
         }
     }
 

@@ -11,7 +11,7 @@ import dev.roster.server.coordination.Claims.ClaimStatus;
 import dev.roster.server.coordination.Counters.Counted;
 import dev.roster.server.coordination.OpenSession;
 import dev.roster.server.coordination.Queues.QueueLoad;
-import dev.roster.server.coordination.StandingClaim;
+import dev.roster.server.coordination.StoredClaim;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -70,7 +70,7 @@ public final class CoordinationRecords {
         return limit == null ? 0 : limit;
     }
 
-    private static Claim claim(StandingClaim claim, int position) {
+    private static Claim claim(StoredClaim claim, int position) {
         boolean held = position == 0;
         return new Claim(claim.id().value(), claim.session().value(), claim.sessionName(), claim.owner(), held,
                 position, held ? claim.created() : null, claim.permits(), claim.value(), claim.since(),

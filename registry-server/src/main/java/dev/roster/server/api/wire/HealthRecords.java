@@ -9,7 +9,7 @@ import dev.roster.api.registry.TraitKind;
 import dev.roster.api.registry.ValueCount;
 import dev.roster.api.registry.ValueCounts;
 import dev.roster.server.registry.Concern;
-import dev.roster.server.registry.ServiceHealth.Spread;
+import dev.roster.server.registry.ServiceHealth.Distribution;
 import org.jspecify.annotations.Nullable;
 
 /** What needs somebody, as records of the API. Words that both have are the same there. */
@@ -44,8 +44,8 @@ public final class HealthRecords {
     }
 
     /** Returns in what instances differ. */
-    public static ValueCounts counts(Spread spread) {
-        return new ValueCounts(spread.values(),
-                spread.most().stream().map(part -> new ValueCount(part.value(), part.instances())).toList());
+    public static ValueCounts counts(Distribution distribution) {
+        return new ValueCounts(distribution.values(),
+                distribution.most().stream().map(part -> new ValueCount(part.value(), part.instances())).toList());
     }
 }

@@ -50,7 +50,7 @@ public final class GitSources {
      * @param fetch the last one, null before the first
      * @param isPending whether a fetch was asked for since then
      */
-    public record Standing(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
+    public record SourceStatus(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
             boolean isPending) {}
 
     /** Makes it, with the vault that encrypts credentials. */
@@ -65,18 +65,18 @@ public final class GitSources {
      *
      * @throws NotFollowingException if it follows nothing
      */
-    public Standing get(Caller caller, NamespaceName namespace) {
+    public SourceStatus get(Caller caller, NamespaceName namespace) {
         return find(caller, namespace).orElseThrow(() -> new NotFollowingException(namespace));
     }
 
     /** Tells the same, empty if it follows nothing. */
-    public Optional<Standing> find(Caller caller, NamespaceName namespace) {
+    public Optional<SourceStatus> find(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         boolean seesAll = caller.may(Role.READER, Place.every(Kind.ITEMS, namespace));
         ReadView view = store.view();
         AppliedCommit applied = AppliedCommit.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
         Fetch fetch = Fetch.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
-        return GitSource.find(view, namespace).map(source -> new Standing(source, applied,
+        return GitSource.find(view, namespace).map(source -> new SourceStatus(source, applied,
                 seesAll ? view.count(GitKeys.files(namespace)) : 0, fetch,
                 fetch == null || fetch.isOutdated(view, namespace)));
     }

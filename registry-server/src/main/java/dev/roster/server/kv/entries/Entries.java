@@ -35,17 +35,17 @@ public final class Entries {
     }
 
     /** Finds the entry of a key that is not empty. */
-    public Sighting<Entry> find(Caller caller, String key) {
+    public IndexedRead<Entry> find(Caller caller, String key) {
         layout.tree.require(caller, Tree.READ, KeyRange.of(Key.of(Entry.checked(key))));
         ReadView view = store.view();
         Optional<Entry> entry = layout.find(view, key);
         long index = entry.map(Entry::modified).orElseGet(() -> tombstones.ofKey(view, key));
-        return new Sighting<>(entry.stream().toList(), index, store, KeyRange.of(layout.values.key(key)),
+        return new IndexedRead<>(entry.stream().toList(), index, store, KeyRange.of(layout.values.key(key)),
                 view.revision());
     }
 
     /** Lists the entries of a prefix in their order. */
-    public Sighting<Entry> list(Caller caller, String prefix) {
+    public IndexedRead<Entry> list(Caller caller, String prefix) {
         ReadView view = store.view();
         return scan(caller, view, prefix,
                 new Gathering<>(stored -> layout.entry(view, stored),
@@ -53,7 +53,7 @@ public final class Entries {
     }
 
     /** Lists the keys of a prefix. Unless the separator is empty, each is cut after the first one that follows the prefix. */
-    public Sighting<String> names(Caller caller, String prefix, String separator) {
+    public IndexedRead<String> names(Caller caller, String prefix, String separator) {
         return scan(caller, store.view(), prefix, new Gathering<>(stored -> {
             String key = layout.values.nameOf(stored.key());
             int at = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
@@ -61,7 +61,7 @@ public final class Entries {
         }, String::length));
     }
 
-    private <T> Sighting<T> scan(Caller caller, ReadView view, String prefix, Gathering<T> gathering) {
+    private <T> IndexedRead<T> scan(Caller caller, ReadView view, String prefix, Gathering<T> gathering) {
         Tree tree = layout.tree;
         tree.requireSomewhere(caller, Tree.READ);
         List<KeyRange> visible = caller.allowedKeys(Tree.READ, tree.namespace(), Layout.granted(Entry.checked(prefix)));
@@ -69,7 +69,7 @@ public final class Entries {
         return Outcome.await(scans.run(view, List.of(range, layout.gone.below(prefix)), () -> {
             visible.forEach(part -> view.scan(tree.stored(part), gathering::add));
             long index = visible.isEmpty() ? 0 : Math.max(gathering.modified, tombstones.ofPrefix(view, prefix));
-            return new Sighting<>(gathering.found, index, store, range, view.revision());
+            return new IndexedRead<>(gathering.found, index, store, range, view.revision());
         }));
     }
 

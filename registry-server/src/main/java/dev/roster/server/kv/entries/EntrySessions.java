@@ -107,13 +107,13 @@ public final class EntrySessions {
     }
 
     /** Finds a session in this member's replica. */
-    public Sighting<Session> find(Caller caller, String id) {
+    public IndexedRead<Session> find(Caller caller, String id) {
         layout.tree.requireSomewhere(caller, Tree.READ);
         ReadView view = store.view();
         Optional<Session> session = find(view, id);
         return session.isEmpty()
                 ? amongAll(view, List.of())
-                : new Sighting<>(List.of(session.get()), session.get().created(), store,
+                : new IndexedRead<>(List.of(session.get()), session.get().created(), store,
                         KeyRange.of(layout.sessions.key(id)), view.revision());
     }
 
@@ -122,7 +122,7 @@ public final class EntrySessions {
     }
 
     /** Lists the wanted sessions by id: the caller's own, or all if it may read all keys. */
-    public Sighting<Session> list(Caller caller, Predicate<Session> wanted) {
+    public IndexedRead<Session> list(Caller caller, Predicate<Session> wanted) {
         layout.tree.requireSomewhere(caller, Tree.READ);
         boolean seesAll = layout.tree.allows(caller, Tree.READ, KeyRange.ALL);
         ReadView view = store.view();
@@ -135,8 +135,8 @@ public final class EntrySessions {
         }));
     }
 
-    private Sighting<Session> amongAll(ReadView view, List<Session> found) {
-        return new Sighting<>(found, Layout.modified(view, layout.sessionsChanged), store,
+    private IndexedRead<Session> amongAll(ReadView view, List<Session> found) {
+        return new IndexedRead<>(found, Layout.modified(view, layout.sessionsChanged), store,
                 KeyRange.of(layout.sessionsChanged), view.revision());
     }
 

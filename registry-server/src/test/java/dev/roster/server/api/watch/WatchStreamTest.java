@@ -43,7 +43,7 @@ class WatchStreamTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
     private final RandomGenerator random = new SplittableRandom(1);
-    private static final SecretsAccess SIGHT = EncoderFixture.READER;
+    private static final SecretsAccess ACCESS = EncoderFixture.READER;
 
     private final EventEncoder encoder = EncoderFixture.encoder(JsonMapper.builder().build());
     private final WatchStreams streams = new WatchStreams(LIMITS, ConcurrencyLimits.of(1, 1, null, meters), encoder,
@@ -77,7 +77,7 @@ class WatchStreamTest {
 
     @Test
     void sendsWhatWasAddedBeforeItWasConnected() throws IOException {
-        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         stream.add(bytes("a"));
         connection.connect(stream);
         stream.add(bytes("b"));
@@ -105,7 +105,7 @@ class WatchStreamTest {
 
     @Test
     void tellsALongHistoryOfKeysAsFastAsItIsRead() throws IOException {
-        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         List<Long> begun = new ArrayList<>();
         stream.follow(PacedSubscription.begin(stream, budget, (after, listener) -> {
             begun.add(after);
@@ -126,7 +126,7 @@ class WatchStreamTest {
 
     @Test
     void endsWhenTheHistoryHasNotWaitedForAReaderOfKeys() throws IOException {
-        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         stream.sayHowFar();
         stream.follow(PacedSubscription.begin(stream, budget, (after, listener) -> {
             if (after > 0) {
@@ -285,7 +285,7 @@ class WatchStreamTest {
 
     @Test
     void endsTheSubscriptionThatComesAfterItsEnd() {
-        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         stream.end();
 
         stream.follow(subscription);
@@ -303,14 +303,15 @@ class WatchStreamTest {
 
         assertThat(streams.isRunning()).isFalse();
         assertCutOff();
-        assertThatThrownBy(() -> streams.open("eve", SIGHT, LIMITS.maxLifetime())).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> streams.open("eve", ACCESS, LIMITS.maxLifetime()))
+                .isInstanceOf(ProblemException.class);
     }
 
     @Test
     void boundsTheStreamsOfOneReader() {
-        WatchStream first = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream first = streams.open("ann", ACCESS, LIMITS.maxLifetime());
 
-        assertThatThrownBy(() -> streams.open("ann", SIGHT, LIMITS.maxLifetime()))
+        assertThatThrownBy(() -> streams.open("ann", ACCESS, LIMITS.maxLifetime()))
                 .isInstanceOfSatisfying(ProblemException.class, e -> {
                     assertThat(e.report().kind()).isEqualTo(ProblemKind.TOO_MANY_REQUESTS);
                     assertThat(e.report().retryAfter()).isPositive();
@@ -318,32 +319,32 @@ class WatchStreamTest {
 
         first.end();
         first.end();
-        assertThat(streams.open("ann", SIGHT, LIMITS.maxLifetime())).isNotNull();
-        assertThatThrownBy(() -> streams.open("ann", SIGHT, LIMITS.maxLifetime()))
+        assertThat(streams.open("ann", ACCESS, LIMITS.maxLifetime())).isNotNull();
+        assertThatThrownBy(() -> streams.open("ann", ACCESS, LIMITS.maxLifetime()))
                 .as("one that ends is given back once")
                 .isInstanceOf(ProblemException.class);
     }
 
     @Test
     void boundsTheNumberOfStreams() {
-        WatchStream first = streams.open("ann", SIGHT, LIMITS.maxLifetime());
-        streams.open("bob", SIGHT, LIMITS.maxLifetime());
+        WatchStream first = streams.open("ann", ACCESS, LIMITS.maxLifetime());
+        streams.open("bob", ACCESS, LIMITS.maxLifetime());
 
-        assertThatThrownBy(() -> streams.open("eve", SIGHT, LIMITS.maxLifetime()))
+        assertThatThrownBy(() -> streams.open("eve", ACCESS, LIMITS.maxLifetime()))
                 .isInstanceOfSatisfying(ProblemException.class, e -> {
                     assertThat(e.report().kind()).isEqualTo(ProblemKind.OVERLOADED);
                     assertThat(e.report().retryAfter()).isPositive();
                 });
 
         first.end();
-        assertThat(streams.open("eve", SIGHT, LIMITS.maxLifetime())).isNotNull();
+        assertThat(streams.open("eve", ACCESS, LIMITS.maxLifetime())).isNotNull();
     }
 
     @Test
     void keepsEventsWholeAndInOrderWhenManyThreadsMeet() throws Exception {
         WatchLimits wide = new WatchLimits(1, 100_000, 10_000_000, 1000, Duration.ofSeconds(8), Duration.ZERO,
                 Duration.ofHours(1));
-        WatchStream stream = new WatchStream("ann", SIGHT, wide, encoder, clock.instant().plusSeconds(60), streams);
+        WatchStream stream = new WatchStream("ann", ACCESS, wide, encoder, clock.instant().plusSeconds(60), streams);
         connection.connect(stream);
         StringBuilder expected = new StringBuilder();
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
@@ -365,7 +366,7 @@ class WatchStreamTest {
     }
 
     private WatchStream connected() throws IOException {
-        WatchStream stream = streams.open("ann", SIGHT, LIMITS.maxLifetime());
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         subscription.stream = stream;
         stream.follow(subscription);
         connection.connect(stream);

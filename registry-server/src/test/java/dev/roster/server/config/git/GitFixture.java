@@ -15,7 +15,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
-import dev.roster.server.config.git.GitSources.Standing;
+import dev.roster.server.config.git.GitSources.SourceStatus;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.secret.LocalKeyWrapping;
@@ -115,7 +115,7 @@ abstract class GitFixture {
         return member.fetch();
     }
 
-    Standing standing() {
+    SourceStatus standing() {
         return member.sources.get(ADMIN, HERE);
     }
 

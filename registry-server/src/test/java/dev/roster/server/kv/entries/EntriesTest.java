@@ -84,7 +84,7 @@ class EntriesTest extends EntriesFixture {
         commit(set("a/1", "same"));
         settle();
         assertThat(creation).isDone();
-        Sighting<Entry> seen = entries.list(ADMIN, "a/");
+        IndexedRead<Entry> seen = entries.list(ADMIN, "a/");
         CompletableFuture<Boolean> change = seen.change(Runnable::run);
 
         commit(set("b", "1"), set("a/1", "same"));

@@ -40,13 +40,13 @@ public final class KvEndpoints {
 
     private final Entries entries;
     private final EntryTransactions transactions;
-    private final Sightings sightings;
+    private final BlockingReads reads;
 
     /** Makes them. */
-    public KvEndpoints(Entries entries, EntryTransactions transactions, Sightings sightings) {
+    public KvEndpoints(Entries entries, EntryTransactions transactions, BlockingReads reads) {
         this.entries = entries;
         this.transactions = transactions;
-        this.sightings = sightings;
+        this.reads = reads;
     }
 
     /** Returns what the router serves. */
@@ -69,23 +69,23 @@ public final class KvEndpoints {
         if (request.has("keys")) {
             // Consul has always taken this spelling too.
             String separator = request.text(request.has("separator") ? "separator" : "seperator");
-            return sightings.answer(request, () -> entries.names(caller, key, separator),
+            return reads.answer(request, () -> entries.names(caller, key, separator),
                     names -> (names.isEmpty() && !key.isEmpty())
                             ? NOT_FOUND
-                            : Sightings.listOf(names, JsonGenerator::writeString));
+                            : BlockingReads.listOf(names, JsonGenerator::writeString));
         }
         if (request.has("recurse")) {
-            return sightings.answer(request, () -> entries.list(caller, key), KvEndpoints::reply);
+            return reads.answer(request, () -> entries.list(caller, key), KvEndpoints::reply);
         }
         if (key.isEmpty()) {
             throw new ConsulError(400, NO_KEY);
         }
-        return sightings.answer(request, () -> entries.find(caller, key),
+        return reads.answer(request, () -> entries.find(caller, key),
                 found -> (request.has("raw") && !found.isEmpty()) ? Reply.raw(found.getFirst().bytes()) : reply(found));
     }
 
     private static Reply reply(List<Entry> found) {
-        return found.isEmpty() ? NOT_FOUND : Sightings.listOf(found, EntryJson::write);
+        return found.isEmpty() ? NOT_FOUND : BlockingReads.listOf(found, EntryJson::write);
     }
 
     private Reply put(Caller caller, Request request) {

@@ -23,14 +23,14 @@ public final class SessionEndpoints {
     private static final String NO_ID = "Missing session";
 
     private final EntrySessions sessions;
-    private final Sightings sightings;
+    private final BlockingReads reads;
     private final NodeChecks checks;
     private final Duration timeout;
 
     /** @param timeout of sessions without a TTL; zero for none */
-    public SessionEndpoints(EntrySessions sessions, Sightings sightings, NodeChecks checks, Duration timeout) {
+    public SessionEndpoints(EntrySessions sessions, BlockingReads reads, NodeChecks checks, Duration timeout) {
         this.sessions = sessions;
-        this.sightings = sightings;
+        this.reads = reads;
         this.checks = checks;
         this.timeout = timeout;
     }
@@ -78,16 +78,16 @@ public final class SessionEndpoints {
 
     private CompletableFuture<Reply> info(Caller caller, Request request) {
         String id = request.requireRest(NO_ID);
-        return sightings.answer(request, () -> sessions.find(caller, id), SessionJson::reply);
+        return reads.answer(request, () -> sessions.find(caller, id), SessionJson::reply);
     }
 
     private CompletableFuture<Reply> list(Caller caller, Request request) {
-        return sightings.answer(request, () -> sessions.list(caller, _ -> true), SessionJson::reply);
+        return reads.answer(request, () -> sessions.list(caller, _ -> true), SessionJson::reply);
     }
 
     private CompletableFuture<Reply> ofNode(Caller caller, Request request) {
         String node = request.requireRest("Missing node name");
-        return sightings.answer(request,
+        return reads.answer(request,
                 () -> sessions.list(caller, session -> session.terms().node().equalsIgnoreCase(node)),
                 SessionJson::reply);
     }

@@ -63,7 +63,7 @@ final class SessionJson {
     }
 
     static Reply reply(List<Session> sessions) {
-        return Sightings.listOf(sessions, SessionJson::write);
+        return BlockingReads.listOf(sessions, SessionJson::write);
     }
 
     private static void write(JsonGenerator json, Session session) {

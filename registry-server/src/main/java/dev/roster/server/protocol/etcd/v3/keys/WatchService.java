@@ -34,8 +34,8 @@ public final class WatchService implements EtcdService {
                 .refusingWith(status -> WatchResponses.refused(headers.now(), WatchResponses.reason(status))));
     }
 
-    private WatchStream open(Caller caller, Responses responses) {
-        return new WatchStream((range, start, ready) -> watches.open(caller, tree, range, start, ready), headers,
+    private EtcdWatchStream open(Caller caller, Responses responses) {
+        return new EtcdWatchStream((range, start, ready) -> watches.open(caller, tree, range, start, ready), headers,
                 statuses::of, responses);
     }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Watchers on a store in memory, where the test decides when the client reads and when a second passes. */
 @Timeout(30)
-class WatchStreamTest {
+class EtcdWatchStreamTest {
     private static final Tree TREE = Tree.keys(new NamespaceName("shop"));
     private static final int MOST_WATCHES = 3;
     private static final int MEBIBYTE = 1024 * 1024;
@@ -49,7 +49,7 @@ class WatchStreamTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final KeyWatches watches = new KeyWatches(store, Reauthorization.open(), clock, MOST_WATCHES, meters);
     private final FakeResponses client = new FakeResponses();
-    private final WatchStream stream = new WatchStream(
+    private final EtcdWatchStream stream = new EtcdWatchStream(
             (range, start, ready) -> watches.open(Callers.of(Role.READER), TREE, range, start, ready),
             new Headers(() -> new ClusterState("c", "m", "m", 1, 0, List.of(), 1, true),
                     () -> store.view().revision().value(), () -> 0),
@@ -61,7 +61,7 @@ class WatchStreamTest {
                 "key: 'd'");
 
         assertThat(told()).containsExactly("#1 @0 created",
-                "#-1 @0 created canceled mvcc: duplicate watch ID provided on the WatchStream",
+                "#-1 @0 created canceled mvcc: duplicate watch ID provided on the EtcdWatchStream",
                 "#-1 @0 created canceled mvcc: watcher range is empty", "#0 @0 created", "#2 @0 created",
                 "#-1 @0 created canceled rpc error: code = ResourceExhausted desc = TooManyWatchesException");
     }
@@ -128,10 +128,10 @@ class WatchStreamTest {
         begin("key: 'a' progress_notify: true", "key: 'a'", "key: 'a' progress_notify: true start_revision: 9");
         put("other", 1);
 
-        pass(WatchStream.PROGRESS_SECONDS);
+        pass(EtcdWatchStream.PROGRESS_SECONDS);
         assertThat(told()).containsExactly("#0 @1");
 
-        pass(WatchStream.PROGRESS_SECONDS);
+        pass(EtcdWatchStream.PROGRESS_SECONDS);
         assertThat(told()).isEmpty();
     }
 

@@ -19,7 +19,7 @@ import java.time.Instant;
  * @param created store revision that made it: its place in the queue, and its fencing token
  * @param modified store revision that wrote its value
  */
-public record StandingClaim(ClaimId id, SessionId session, String sessionName, String owner, int permits,
+public record StoredClaim(ClaimId id, SessionId session, String sessionName, String owner, int permits,
         String value, Instant since, long created, long modified) {
     private static final int VERSION = 1;
 
@@ -35,9 +35,9 @@ public record StandingClaim(ClaimId id, SessionId session, String sessionName, S
                 .toValue();
     }
 
-    static StandingClaim read(KeyValue stored) {
+    static StoredClaim read(KeyValue stored) {
         ValueReader reader = new ValueReader(stored.value(), VERSION);
-        StandingClaim claim = new StandingClaim(CoordinationKeys.claim(stored.key()), SessionId.of(stored.lease()),
+        StoredClaim claim = new StoredClaim(CoordinationKeys.claim(stored.key()), SessionId.of(stored.lease()),
                 reader.text("sessionName"), reader.text("owner"), (int) reader.number("permits"), reader.text("value"),
                 reader.instant("since"), stored.created().value(), stored.modified().value());
         reader.end();

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.consul.keys;
 
-import dev.roster.server.kv.entries.Sighting;
+import dev.roster.server.kv.entries.IndexedRead;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
@@ -16,24 +16,25 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Answers reads of keys and sessions as blocking queries. */
-public final class Sightings {
+public final class BlockingReads {
 
     private final Queries queries;
     private final Executor waker;
 
     /** @param waker wakes those that wait */
-    public Sightings(Queries queries, Executor waker) {
+    public BlockingReads(Queries queries, Executor waker) {
         this.queries = queries;
         this.waker = waker;
     }
 
     /** A query that waits does not keep what it has found, which may be large. */
-    <T> CompletableFuture<Reply> answer(Request request, Supplier<Sighting<T>> read, Function<List<T>, Reply> reply) {
-        AtomicReference<@Nullable Sighting<T>> last = new AtomicReference<>();
+    <T> CompletableFuture<Reply> answer(Request request, Supplier<IndexedRead<T>> read,
+            Function<List<T>, Reply> reply) {
+        AtomicReference<@Nullable IndexedRead<T>> last = new AtomicReference<>();
         return queries.answerFresh(request, () -> {
-            Sighting<T> sighting = read.get();
-            last.set(sighting);
-            return new Queries.Reading(sighting.index(), () -> reply.apply(sighting.found()));
+            IndexedRead<T> seen = read.get();
+            last.set(seen);
+            return new Queries.Reading(seen.index(), () -> reply.apply(seen.found()));
         }, _ -> Objects.requireNonNull(last.getAndSet(null)).change(waker));
     }
 

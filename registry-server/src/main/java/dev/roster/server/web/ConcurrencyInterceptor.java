@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.HandlerInterceptor;
 
 /** Bounds how many requests of one caller, and for one namespace, are worked on at the same time. Streams are counted while they begin, and then apart. */
-final class ShareInterceptor implements HandlerInterceptor {
-    private static final String TAKEN = ShareInterceptor.class.getName();
+final class ConcurrencyInterceptor implements HandlerInterceptor {
+    private static final String TAKEN = ConcurrencyInterceptor.class.getName();
 
-    private final ConcurrencyLimits shares;
+    private final ConcurrencyLimits concurrency;
 
-    ShareInterceptor(ConcurrencyLimits shares) {
-        this.shares = shares;
+    ConcurrencyInterceptor(ConcurrencyLimits concurrency) {
+        this.concurrency = concurrency;
     }
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (request.getAttribute(TAKEN) == null) {
             CallerAuthentication.current().ifPresent(caller -> request.setAttribute(TAKEN,
-                    shares.takeRequest(caller, ApiPaths.variables(request).get("namespace"))));
+                    concurrency.takeRequest(caller, ApiPaths.variables(request).get("namespace"))));
         }
         return true;
     }

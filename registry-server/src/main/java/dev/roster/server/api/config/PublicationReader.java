@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads changes from requests. What is wrong with one of a list is told with its place, such as {@code changes[3].content}. */
-final class ChangeReader {
-    private ChangeReader() {}
+final class PublicationReader {
+    private PublicationReader() {}
 
     static List<ItemChange> changes(NamespaceName namespace, @Nullable List<ConfigChangeRequest> requests) {
         if (requests == null) {

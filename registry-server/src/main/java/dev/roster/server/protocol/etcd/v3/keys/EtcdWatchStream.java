@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Clients resume after the revision of a progress response. For a whole stream that must be one up to which every watcher has told all,
  * and beyond which none has told anything. So while such a response is owed, watchers read up to its revision and no further.
  */
-final class WatchStream implements Conversation<WatchRequest> {
+final class EtcdWatchStream implements Conversation<WatchRequest> {
 
     /**
      * How often a quiet watcher that asks for it is told how far it is. etcd waits ten minutes, but here the history may be over by then
@@ -73,7 +73,7 @@ final class WatchStream implements Conversation<WatchRequest> {
     private long nextId;
     private long seconds;
 
-    WatchStream(Source source, Headers headers, Function<Throwable, Status> statuses, Responses responses) {
+    EtcdWatchStream(Source source, Headers headers, Function<Throwable, Status> statuses, Responses responses) {
         this.source = source;
         this.headers = headers;
         this.statuses = statuses;
@@ -134,7 +134,7 @@ final class WatchStream implements Conversation<WatchRequest> {
             } else if (request.getStartRevision() < 0) {
                 refuse(String.valueOf(Statuses.COMPACTED.getDescription()));
             } else if (request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())) {
-                refuse("mvcc: duplicate watch ID provided on the WatchStream");
+                refuse("mvcc: duplicate watch ID provided on the EtcdWatchStream");
             } else {
                 new Watcher(range, request).announce();
             }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** What a read has found in this member's replica, and the way to wait for it to change. */
-public final class Sighting<T> {
+public final class IndexedRead<T> {
 
     private final List<T> found;
     private final long index;
@@ -19,7 +19,7 @@ public final class Sighting<T> {
     private final Revision revision;
 
     /** @param range keys of the store, one of which changes after {@code revision} if what was found does */
-    Sighting(List<T> found, long index, Store store, KeyRange range, Revision revision) {
+    IndexedRead(List<T> found, long index, Store store, KeyRange range, Revision revision) {
         this.found = found;
         this.index = index;
         this.store = store;
