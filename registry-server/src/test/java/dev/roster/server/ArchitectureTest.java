@@ -262,14 +262,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyFederationKnowsHowOthersVouchForPeople() {
-        check(classes().that().resideInAPackage(in("federation")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("federation"), in("security"), in("argument"), "com.nimbusds..",
+    void onlyIdentityKnowsHowOthersVouchForPeople() {
+        check(classes().that().resideInAPackage(in("identity")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("identity"), in("security"), in("argument"), "com.nimbusds..",
                         "com.github.benmanes.caffeine..", "io.micrometer.core..", "javax.net..",
                         "javax.naming..", "javax.security.auth.x500..",
                         "org.springframework.ldap..", "org.springframework.dao..", "org.springframework.security.."))
                 .because("it turns what others say into what security understands, and needs nothing else for that"));
-        check(noClasses().that().resideOutsideOfPackage(in("federation")).should().dependOnClassesThat()
+        check(noClasses().that().resideOutsideOfPackage(in("identity")).should().dependOnClassesThat()
                 .resideInAnyPackage("com.nimbusds..", "org.springframework.ldap..",
                         "org.springframework.security.ldap..")
                 .because("who is let in is decided without knowing how that was found out"));
@@ -359,7 +359,7 @@ class ArchitectureTest {
     void belowTheEdgesNobodyKnowsSpring() {
         check(noClasses()
                 .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."),
-                        in("cli"), in("trust"), in("settings"), in("config.spring"), in("federation"))))
+                        in("cli"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
                 .should().dependOnClassesThat().resideInAPackage("org.springframework..")
                 .because("core and features are plain objects, made by the composition root and by tests alike;"
                         + " what applications make of configuration is asked of Spring Boot in one place"));

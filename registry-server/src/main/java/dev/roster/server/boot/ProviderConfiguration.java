@@ -1,16 +1,16 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.federation.CertificateProvider;
-import dev.roster.server.federation.DirectorySettings;
-import dev.roster.server.federation.DirectorySettings.Reader;
-import dev.roster.server.federation.DirectorySettings.Search;
-import dev.roster.server.federation.GroupNames;
-import dev.roster.server.federation.Issuer;
-import dev.roster.server.federation.LdapDirectory;
-import dev.roster.server.federation.People;
-import dev.roster.server.federation.TokenProvider;
-import dev.roster.server.federation.Workloads;
+import dev.roster.server.identity.CertificateProvider;
+import dev.roster.server.identity.DirectorySettings;
+import dev.roster.server.identity.DirectorySettings.Reader;
+import dev.roster.server.identity.DirectorySettings.Search;
+import dev.roster.server.identity.GroupNames;
+import dev.roster.server.identity.Issuer;
+import dev.roster.server.identity.LdapDirectory;
+import dev.roster.server.identity.People;
+import dev.roster.server.identity.TokenProvider;
+import dev.roster.server.identity.Workloads;
 import dev.roster.server.security.Directory;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;

@@ -2,7 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.federation.Issuer;
+import dev.roster.server.identity.Issuer;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;

@@ -1,6 +1,6 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.federation.ApplicationRule;
+import dev.roster.server.identity.ApplicationRule;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

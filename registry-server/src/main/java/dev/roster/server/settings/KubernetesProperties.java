@@ -1,6 +1,6 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.federation.ApplicationRule;
+import dev.roster.server.identity.ApplicationRule;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

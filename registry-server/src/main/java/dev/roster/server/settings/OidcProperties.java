@@ -1,6 +1,6 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.federation.GroupRule;
+import dev.roster.server.identity.GroupRule;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

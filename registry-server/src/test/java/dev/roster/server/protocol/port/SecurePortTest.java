@@ -3,8 +3,8 @@ package dev.roster.server.protocol.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.roster.server.federation.TestAuthority;
-import dev.roster.server.federation.TestAuthority.Identity;
+import dev.roster.server.identity.TestAuthority;
+import dev.roster.server.identity.TestAuthority.Identity;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.trust.ServerCertificate;
 import io.grpc.ManagedChannel;

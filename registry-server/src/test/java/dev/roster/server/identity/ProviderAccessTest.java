@@ -1,6 +1,6 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
-import static dev.roster.server.federation.ProviderServer.PATIENCE;
+import static dev.roster.server.identity.ProviderServer.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -7,8 +7,8 @@ import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSimpleBindRequ
 import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
-import com.unboundid.ldif.LDIFException;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
+import com.unboundid.ldif.LDIFException;
 import java.net.InetAddress;
 import java.util.Locale;
 import javax.net.ssl.SSLContext;

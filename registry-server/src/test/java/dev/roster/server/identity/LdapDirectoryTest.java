@@ -1,13 +1,13 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
-import static dev.roster.server.federation.TestDirectory.PASSWORD;
+import static dev.roster.server.identity.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.unboundid.ldap.sdk.LDAPException;
-import dev.roster.server.federation.DirectorySettings.Reader;
-import dev.roster.server.federation.DirectorySettings.Search;
 import dev.roster.server.fixture.MovableClock;
+import dev.roster.server.identity.DirectorySettings.Reader;
+import dev.roster.server.identity.DirectorySettings.Search;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Voucher.Person;

@@ -4,9 +4,9 @@
  * {@link dev.roster.server.security.Provider}.
  *
  * <p>Here alone is known how tokens are signed and how a directory is asked, by Nimbus JOSE and Spring Security. What callers send makes a
- * member ask others at most as often as {@link dev.roster.server.federation.SigningKeys} says.
+ * member ask others at most as often as {@link dev.roster.server.identity.SigningKeys} says.
  */
 @NullMarked
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Credentials;

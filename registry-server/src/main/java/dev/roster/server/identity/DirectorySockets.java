@@ -1,4 +1,4 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.roster.server.security.Voucher;

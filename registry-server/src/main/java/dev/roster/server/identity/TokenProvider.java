@@ -1,4 +1,4 @@
-package dev.roster.server.federation;
+package dev.roster.server.identity;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
