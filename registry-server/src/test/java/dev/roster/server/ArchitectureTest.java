@@ -333,6 +333,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void whatLiesBelowTheServletsKnowsNoFeatureAndNoEdgeKnowsIt() {
+        check(classes().that().resideInAPackage(in("jetty")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("jetty"), in("web"), "org.eclipse.jetty..",
+                        "javax.net.ssl..", "io.micrometer.core.."))
+                .because("it carries requests, whatever they mean"));
+        check(noClasses().that().resideOutsideOfPackages(in("jetty"), in("boot")).should().dependOnClassesThat()
+                .resideInAPackage(in("jetty")).because("no edge depends on which server carries it"));
+    }
+
+    @Test
     void nobodyKnowsTheCompositionRoot() {
         check(noClasses().that().resideOutsideOfPackage(in("boot..")).should().dependOnClassesThat()
                 .resideInAPackage(in("boot.."))

@@ -2,6 +2,10 @@ package dev.roster.server.boot;
 
 import dev.roster.console.gateway.ServerLink;
 import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.jetty.BodyPace;
+import dev.roster.server.jetty.InnerHttpClient;
+import dev.roster.server.jetty.JettyProblems;
+import dev.roster.server.jetty.ShortcutHandler;
 import dev.roster.server.security.Quotas;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.jetty;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * set aside for it. Only the time is counted for which the server waits for the sender. Large bodies that are there already are read
  * by a few requests at a time, so that all other requests find a processor.
  */
-final class BodyPace extends Handler.Wrapper {
+public final class BodyPace extends Handler.Wrapper {
 
     /** After which a body that brings nothing at all is given up. */
     private static final long MAX_SILENCE_MILLIS = 10_000;
@@ -43,7 +43,8 @@ final class BodyPace extends Handler.Wrapper {
      */
     private final Semaphore turns;
 
-    BodyPace(Handler rest, int processors) {
+    /** Makes it in front of the other handlers. */
+    public BodyPace(Handler rest, int processors) {
         super(rest);
         this.turns = new Semaphore(Math.max(1, processors - 1), true);
     }

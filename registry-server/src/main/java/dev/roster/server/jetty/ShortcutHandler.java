@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.jetty;
 
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickChange;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Answers requests by {@link Shortcuts} before they become those of a servlet, with all its filters. They are counted and timed by
  * the same meters as all others, so the very first request is left to Spring, which shows their tags.
  */
-final class ShortcutHandler extends Handler.Wrapper {
+public final class ShortcutHandler extends Handler.Wrapper {
     private static final String METER = "http.server.requests";
 
     private final Supplier<Shortcuts> shortcuts;
@@ -44,7 +44,7 @@ final class ShortcutHandler extends Handler.Wrapper {
      *
      * @param servedHost tells the names of this server under which a change may go the short way
      */
-    ShortcutHandler(Handler rest, Supplier<Shortcuts> shortcuts, Supplier<MeterRegistry> meters,
+    public ShortcutHandler(Handler rest, Supplier<Shortcuts> shortcuts, Supplier<MeterRegistry> meters,
             Predicate<String> servedHost) {
         super(rest);
         this.shortcuts = shortcuts;

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.jetty;
 
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.jetty.io.Connection;

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.jetty;
 
 import dev.roster.server.web.MalformedAddress;
 import dev.roster.server.web.ProblemReport;
@@ -16,13 +16,14 @@ import org.eclipse.jetty.util.Callback;
  * Answers what Jetty itself refuses before a request reaches Spring (a request line that is not HTTP, headers that are too
  * large, an ambiguous path) with a problem document like any other, and without a word of Jetty.
  */
-final class JettyProblems extends ErrorHandler {
+public final class JettyProblems extends ErrorHandler {
     /** What Jetty has for the path of a request whose first line it could not read. */
     private static final String UNREAD = "/badMessage";
 
     private final ProblemWriter problems;
 
-    JettyProblems(ProblemWriter problems) {
+    /** Makes it. */
+    public JettyProblems(ProblemWriter problems) {
         this.problems = problems;
     }
 

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.jetty;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Large bodies, such as backups, pass in pieces both ways. It follows no redirects and keeps no cookies.
  */
-final class InnerHttpClient extends HttpClient {
+public final class InnerHttpClient extends HttpClient {
 
     private static final int PIECE_BYTES = 16 * 1024;
 
@@ -70,7 +70,8 @@ final class InnerHttpClient extends HttpClient {
     private final org.eclipse.jetty.client.HttpClient client = new org.eclipse.jetty.client.HttpClient();
     private volatile @Nullable MemoryTransport transport;
 
-    InnerHttpClient() {
+    /** Makes a client that reaches nobody before it has {@linkplain #enter entered} a server. */
+    public InnerHttpClient() {
         client.setExecutor(new VirtualThreadPool());
         client.setFollowRedirects(false);
         client.setHttpCookieStore(new HttpCookieStore.Empty());
@@ -78,7 +79,7 @@ final class InnerHttpClient extends HttpClient {
     }
 
     /** Opens the way into a server, which has not started yet. It is there while the server runs. */
-    void enter(Server server) {
+    public void enter(Server server) {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
