@@ -41,6 +41,21 @@ class DocumentedMetricsTest {
     }
 
     @Test
+    void documentsNameEveryMetric() throws IOException {
+        Set<String> documented = new TreeSet<>();
+        for (Path document : files(DOCS, ".md")) {
+            // Some pages have the names that Micrometer has.
+            named(Files.readString(document).replace('.', '_')).forEach(name -> documented.add(stem(name)));
+        }
+
+        assertThat(made()).filteredOn(name -> !documented.contains(stem(name))).isEmpty();
+    }
+
+    private static String stem(String name) {
+        return name.replaceFirst("(_seconds|_bytes)?(_total|_count|_sum|_max|_bucket)?$", "");
+    }
+
+    @Test
     void eachRuleSaysWhatIsWrongAndThePageWhatToDo() throws IOException {
         String page = Files.readString(PAGE);
 
