@@ -11,6 +11,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes of one key that are made only if it is still as it was seen, and otherwise tell how it is. */
 final class GuardedWrite {
-
-    /** Attempts of one request before it gives up; each one fails only because another request succeeded. */
-    static final int MAX_ATTEMPTS = 16;
 
     private GuardedWrite() {}
 
@@ -44,7 +42,7 @@ final class GuardedWrite {
         if (seen == null) {
             seen = Outcome.await(store.linearizableView()).find(key).orElse(null);
         }
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             if (seen == null) {
                 throw new InstanceNotFoundException(instance);
             }

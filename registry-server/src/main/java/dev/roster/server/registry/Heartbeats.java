@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -35,7 +36,7 @@ final class Heartbeats {
         Set<InstanceKey> left = new LinkedHashSet<>(instances);
         Map<InstanceKey, LeaseId> tried = new LinkedHashMap<>();
         ReadView view = store.view();
-        for (int attempt = 0; attempt < GuardedWrite.MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             Map<InstanceKey, LeaseId> leases = new LinkedHashMap<>();
             for (InstanceKey instance : left) {
                 @Nullable

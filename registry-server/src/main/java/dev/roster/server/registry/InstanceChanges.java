@@ -9,6 +9,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -68,7 +69,7 @@ final class InstanceChanges {
     private long applyPart(List<RegisteredInstance> part, InstanceFilter filter, InstanceAction action,
             Compare[] guards, List<Change> done, long before) {
         List<RegisteredInstance> present = part;
-        for (int attempt = 0; attempt < GuardedWrite.MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             List<Change> planned = plan(present, action);
             if (planned.isEmpty()) {
                 return before;

@@ -114,7 +114,7 @@ public final class ServiceCatalog {
         caller.require(Role.APPLICATION, instance.service().place());
         admit(registration);
         Seen seen = look(store.view(), instance, registration);
-        for (int attempt = 0; attempt < GuardedWrite.MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             Attempt result = tryToRegister(instance, seen, registration, null);
             if (result.registered() != null) {
                 return result.registered();

@@ -6,6 +6,8 @@ import java.util.function.Function;
 /**
  * Changes that are decided by what was read, and made only if that is still so (optimistic locking): a transaction compares it.
  * When somebody else was first, it is decided anew by what is there now.
+ *
+ * <p>A few callers have a loop of their own with the same limit, since they need no new view: a transaction that fails can tell what is there.
  */
 public final class OptimisticChange {
 
