@@ -134,7 +134,7 @@ final class EtcdWatchStream implements Conversation<WatchRequest> {
             } else if (request.getStartRevision() < 0) {
                 refuse(String.valueOf(Statuses.COMPACTED.getDescription()));
             } else if (request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())) {
-                refuse("mvcc: duplicate watch ID provided on the EtcdWatchStream");
+                refuse("mvcc: duplicate watch ID provided on the WatchStream");
             } else {
                 new Watcher(range, request).announce();
             }

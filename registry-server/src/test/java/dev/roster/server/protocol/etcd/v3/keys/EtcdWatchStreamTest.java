@@ -61,7 +61,7 @@ class EtcdWatchStreamTest {
                 "key: 'd'");
 
         assertThat(told()).containsExactly("#1 @0 created",
-                "#-1 @0 created canceled mvcc: duplicate watch ID provided on the EtcdWatchStream",
+                "#-1 @0 created canceled mvcc: duplicate watch ID provided on the WatchStream",
                 "#-1 @0 created canceled mvcc: watcher range is empty", "#0 @0 created", "#2 @0 created",
                 "#-1 @0 created canceled rpc error: code = ResourceExhausted desc = TooManyWatchesException");
     }
