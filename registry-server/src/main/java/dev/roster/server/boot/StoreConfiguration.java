@@ -30,12 +30,14 @@ import dev.roster.server.trust.MemberTrust;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,9 @@ import org.springframework.context.event.ContextClosedEvent;
 @Configuration(proxyBeanMethods = false)
 class StoreConfiguration {
     private static final Logger log = LoggerFactory.getLogger(StoreConfiguration.class);
+
+    /** After that long the others would have elected a leader by themselves. */
+    private static final Duration HAND_OVER = Duration.ofSeconds(3);
 
     @Bean
     DataDirectory dataDirectory(RosterProperties properties) {
@@ -120,8 +125,18 @@ class StoreConfiguration {
         return event -> {
             if (event.getApplicationContext() == own) {
                 replicator.ceaseToServe();
+                handOver(replicator);
             }
         };
+    }
+
+    /** Spares the others the time that it takes to miss a leader and elect one. Whatever comes of it, this member stops. */
+    private static void handOver(AtomixReplicator replicator) {
+        boolean leads = replicator.member().equals(replicator.leader().orElse(null));
+        if (leads && replicator.resign().exceptionally(_ -> false)
+                .completeOnTimeout(false, HAND_OVER.toMillis(), TimeUnit.MILLISECONDS).join()) {
+            log.info("This member stops, and has handed leadership over");
+        }
     }
 
     private static HoldBackRules rules(RosterProperties.HoldBack holdBack) {

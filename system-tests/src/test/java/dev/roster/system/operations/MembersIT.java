@@ -94,6 +94,21 @@ class MembersIT {
     }
 
     @Test
+    void handLeadershipOverWhenTheyAreStopped() throws Exception {
+        RosterProcess leader = cluster.awaitLeader();
+        try (Publisher publisher = new Publisher(cluster, cluster.followers().getFirst().address())) {
+            publisher.awaitPublished(20);
+
+            leader.stop();
+
+            publisher.awaitPublished(20);
+            assertThat(publisher.failures()).isEmpty();
+            System.out.println("longest wait for a publication while the leader stopped: " + publisher.longest());
+        }
+        assertThat(leader.log()).contains("This member stops, and has handed leadership over");
+    }
+
+    @Test
     void leaveWhenTheyAreAskedThemselves() throws Exception {
         RosterProcess leaves = cluster.followers().getFirst();
         String name = cluster.id(leaves);
