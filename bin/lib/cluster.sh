@@ -26,6 +26,16 @@ cluster() {
       shift
       cluster_restart "$@"
       ;;
+    upgrade)
+      shift
+      cluster_upgrade "$@"
+      ;;
+    # What 'upgrade' has done to each of the three.
+    replace)
+      set -- "${2-}"
+      check_member_number "${1#member-}"
+      cluster_replace "${1#member-}"
+      ;;
     *) usage_error "unknown action '$1' of cluster" ;;
   esac
 }
@@ -75,6 +85,7 @@ cluster_start() {
   build_server
   provide_join_token
   prepare_start_up
+  for number in 1 2 3; do remember_options "member-$number" "$@"; done
   end_on_signals
   for number in 1 2 3; do start_behind "member-$number" exec_member "$number" "$@"; done
   scheme=http
@@ -125,8 +136,67 @@ cluster_restart() {
   refuse_if_running "member-$number"
   build_server
   provide_join_token
+  remember_options "member-$number" "$@"
   remember "member-$number" "$$"
   exec_member "$number" "$@"
+}
+
+# remember_options NAME OPTION…: one in a line, for an upgrade. They may hold secrets.
+remember_options() {
+  mkdir -p "$run"
+  options_file=$run/$1.options
+  shift
+  (umask 077 && printf '%s\n' "$@" >"$options_file")
+}
+
+# cluster_upgrade OPTION…: any cluster if --restart says how, else the three members on this machine.
+cluster_upgrade() {
+  password=$data/admin-password
+  case " $* " in
+    *' --restart'* | *' --help '* | *' -h '*) build_server ;;
+    *)
+      for number in 1 2 3; do
+        running "member-$number" >/dev/null ||
+          fail "member-$number does not run. Start it, or say how to restart the members of another cluster: --restart=…"
+        [ -f "$run/member-$number.options" ] ||
+          say "member-$number was started by an older bin/roster: it will come back without options, if it was given any"
+        [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
+      done
+      build_server
+      prepare_start_up
+      url=$(option_of url http://127.0.0.1:7400 "$@")
+      url=${url%:*}
+      export launcher_path="$root/bin/roster"
+      # The shell that the command starts fills in the variable.
+      # shellcheck disable=SC2016
+      set -- '--restart="$launcher_path" cluster replace {member}' \
+        "--members=member-1=$url:7400,member-2=$url:7410,member-3=$url:7420" "$@"
+      ;;
+  esac
+  case $password in
+    /*) ;;
+    *) password=$root/$password ;;
+  esac
+  # The caller's command is meant from where the caller is.
+  cd "$caller" || exit 1
+  exec_short -jar "$root/$server_jar" cluster upgrade "--password-file=$password" "$@"
+}
+
+# cluster_replace NUMBER: stops a member, and starts it with the options that it had. It outlives this script.
+cluster_replace() {
+  number=$1
+  build_server
+  if pid=$(running "member-$number"); then
+    kill -TERM "$pid"
+    await_end "$pid" 30 || fail "member-$number has not stopped within 30 s; 'kill -9 $pid' ends it"
+  fi
+  set --
+  if [ -f "$run/member-$number.options" ]; then
+    while IFS= read -r kept; do [ -z "$kept" ] || set -- "$@" "$kept"; done <"$run/member-$number.options"
+  fi
+  (trap '' HUP && exec_member "$number" "$@") </dev/null >>"$run/member-$number.log" 2>&1 &
+  remember "member-$number" "$!"
+  say "member-$number writes to $run/member-$number.log from now on; 'bin/roster stop' stops it"
 }
 
 join_token() {

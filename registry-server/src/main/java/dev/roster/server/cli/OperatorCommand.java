@@ -76,6 +76,7 @@ public final class OperatorCommand {
         ConfigCommand config = new ConfigCommand();
         return new CommandLine(this).addSubcommand(new BackupCommand()).addSubcommand(new RestoreCommand())
                 .addSubcommand(new ForceNewClusterCommand()).addSubcommand(new MembersCommand())
+                .addSubcommand(new ClusterCommand(out))
                 .addSubcommand(new CommandLine(config).addSubcommand(new ConfigExportCommand(config))
                         .addSubcommand(new ConfigImportCommand(config, err))
                         .addSubcommand(new ConfigOrderCommand(config)))

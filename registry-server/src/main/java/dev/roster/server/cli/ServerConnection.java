@@ -98,7 +98,7 @@ final class ServerConnection {
 
     private HttpResponse<InputStream> exchange(HttpRequest request, String server)
             throws InterruptedException, OperatorCommand.Refused {
-        HttpClient client = client(caFile);
+        HttpClient client = client();
         try {
             return client.send(request, BodyHandlers.ofInputStream());
         } catch (ConnectException e) {
@@ -113,6 +113,11 @@ final class ServerConnection {
             throw new OperatorCommand.Refused(server + " did not answer as Roster does: " + e.getMessage()
                     + ". With TLS the address in --url=… begins with https, without with http.");
         }
+    }
+
+    /** Returns a new client that trusts whom the options name. */
+    HttpClient client() throws OperatorCommand.Refused {
+        return client(caFile);
     }
 
     /** Trusts the authorities in the file that was named, and no others; without one those that the JDK trusts. */
@@ -133,7 +138,8 @@ final class ServerConnection {
         return client.build();
     }
 
-    private String authorization() throws IOException, OperatorCommand.Refused {
+    /** Returns the value of the header that says who asks. */
+    String authorization() throws IOException, OperatorCommand.Refused {
         if (tokenFile != null) {
             return "Bearer " + secret(tokenFile);
         }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +26,10 @@ class DocumentedCommandsTest {
     private static final Path REFERENCE = PROJECT.resolve("docs/reference/commands.md");
     private static final Pattern CALL = Pattern.compile("bin/roster ([a-z-]+(?:[ \\n]+[^`#&\\n]*)?)");
     private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z][a-z-]+)(.*(?:\\n   .*)*)");
+    private static final String QUOTED = "\\$\\([^)]*\\)|\"[^\"]*\"|(?<==)'[^']*'";
+
+    /** What the launcher does by itself to its three members. */
+    private static final Predicate<String> LAUNCHERS = Pattern.compile("^\\s*cluster(?!\\s+upgrade)").asPredicate();
     private static final Pattern OPTION = Pattern.compile("--[a-z][a-z.-]+");
 
     private final PrintStream silent = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
@@ -57,7 +62,8 @@ class DocumentedCommandsTest {
     @Test
     void launcherListsEachCommandWithOptionsThatItHas() throws IOException {
         String usage = Files.readString(PROJECT.resolve("bin/roster")).split("TEXT'?\n")[1];
-        List<MatchResult> listed = LISTED.matcher(usage).results().toList();
+        List<MatchResult> listed = LISTED.matcher(usage).results().filter(entry -> !LAUNCHERS.test(entry.group()))
+                .toList();
 
         for (CommandLine command : commands.getSubcommands().values()) {
             List<MatchResult> own = listed.stream().filter(entry -> entry.group(1).equals(command.getCommandName()))
@@ -74,7 +80,7 @@ class DocumentedCommandsTest {
     @Test
     void documentsCallCommandsAsTheyAre() throws IOException {
         List<String> calls = documents().stream().flatMap(text -> CALL.matcher(text).results())
-                .map(call -> call.group(1).replaceAll("\\$\\([^)]*\\)|\"[^\"]*\"", "x").strip())
+                .map(call -> call.group(1).replaceAll(QUOTED, "x").strip()).filter(LAUNCHERS.negate())
                 .filter(call -> commands.getSubcommands().containsKey(call.split("\\s+")[0])).toList();
 
         assertThat(calls).hasSizeGreaterThan(20).allSatisfy(call -> {
@@ -113,7 +119,7 @@ class DocumentedCommandsTest {
 
     private boolean parses(String call) {
         try {
-            return commands().parseArgs(call.split(" ")) != null;
+            return commands().parseArgs(call.replaceAll(QUOTED, "x").split(" ")) != null;
         } catch (ParameterException e) {
             return false;
         }

@@ -1,6 +1,7 @@
 package dev.roster.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
@@ -260,6 +261,33 @@ class LauncherTest {
         assertThat(restarted.output()).contains("--server.port=7410", "--roster.data-dir=data/member-2",
                 "--roster.cluster.member=member-2", "--roster.cluster.port=7411", "--roster.protocol.port-offset=10");
         assertThat(project.run("cluster", "restart", "1").output()).contains("member-1 runs already");
+    }
+
+    @Test
+    void upgradesItsOwnMembersUnlessItIsToldHowToRestartOthers() {
+        assertThat(project.run("cluster", "upgrade").output()).contains("member-1 does not run", "--restart=…");
+        startCluster();
+
+        var own = project.start("cluster", "upgrade", "--settle=1s");
+        own.awaitOutput("started with");
+        var other = project.start("cluster", "upgrade", "--restart=ssh {host} renew");
+        other.awaitOutput("started with");
+
+        assertThat(own.output()).contains("cluster replace {member}", "member-2=http://127.0.0.1:7410", "--settle=1s");
+        assertThat(other.output()).contains("--restart=ssh {host} renew").doesNotContain("--members");
+    }
+
+    @Test
+    void replacesAMemberByOneWithTheSameOptions() {
+        var cluster = project.start("cluster", "--info.place=two words");
+        cluster.awaitOutput("member-2 | started with");
+
+        assertThat(project.run("cluster", "replace", "member-2").exitCode()).isZero();
+
+        cluster.awaitOutput("member-2 has been stopped");
+        await().untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
+                .contains("--server.port=7410", "--info.place=two words"));
+        assertThat(project.run("stop").output()).contains("stopping member-2");
     }
 
     @Test

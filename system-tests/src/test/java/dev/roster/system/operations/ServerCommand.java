@@ -6,10 +6,10 @@ import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A command of the server's jar, run to its end.
@@ -17,11 +17,14 @@ import java.util.concurrent.TimeUnit;
  * @param exitCode its exit code
  * @param output what it printed, on both streams
  */
-record ServerCommand(int exitCode, String output) {
-
-    private static final long LIMIT_SECONDS = 60;
+public record ServerCommand(int exitCode, String output) {
 
     static ServerCommand run(Path directory, String... arguments) {
+        return run(directory, Duration.ofMinutes(1), arguments);
+    }
+
+    /** Runs one that may take long. */
+    public static ServerCommand run(Path directory, Duration limit, String... arguments) {
         Path output = directory.resolve("command-output");
         try {
             List<String> command = new ArrayList<>(
@@ -30,7 +33,7 @@ record ServerCommand(int exitCode, String output) {
             command.addAll(List.of(arguments));
             Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                     .redirectOutput(output.toFile()).start();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(limit)) {
                 process.destroyForcibly();
                 throw new IllegalStateException(command + " does not end");
             }

@@ -3,41 +3,48 @@ package dev.roster.system.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.api.config.ConfigFormat;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.PublishRequest;
-import dev.roster.client.ConfigOperations;
+import dev.roster.server.store.DataVersion;
+import dev.roster.system.operations.ServerCommand;
 import dev.roster.system.released.ReleasedServer;
+import dev.roster.system.walkthrough.ConstantLoad;
+import dev.roster.system.walkthrough.SampleProcess;
 import dev.roster.test.RosterCluster;
-import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A cluster with members of the oldest release and of this one, upgraded one after the other under load, with leaders of both, until one
- * goes back: nothing acknowledged is lost, streams tell every change once and in order, and who sends heartbeats stays. {@code -Droster.upgrade.changes}
- * says how many changes are made with each leader, {@code -Droster.upgrade.seed} repeats what clients do.
+ * Three members of the oldest release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at random
+ * moments. On each way members of one version follow a leader of the other. Nothing acknowledged is lost, streams tell every
+ * change once and in order, a lock has one holder, who sends heartbeats stays, and no call between two applications fails.
+ *
+ * <p>{@code -Droster.upgrade.rounds} says how often, {@code .kills} how many there are on each way, {@code .seed} repeats what
+ * clients do and whom kills hit.
  */
 @Isolated
 class RollingUpgradeIT {
 
-    private static final long CHANGES = Long.getLong("roster.upgrade.changes", 300);
+    private static final int ROUNDS = Integer.getInteger("roster.upgrade.rounds", 1);
+    private static final int KILLS = Integer.getInteger("roster.upgrade.kills", 0);
     private static final long SEED = Long.getLong("roster.upgrade.seed", System.nanoTime());
     private static final Duration PATIENCE = Duration.ofSeconds(120);
-    /** The newest data version that members of today know; they write the first one until somebody is granted something. */
-    private static final String NEWEST = "4";
-    private static final int CLIENTS = 12;
+    private static final int CLIENTS = 4;
     private static final int INSTANCES_OF_EACH = 16;
     private static final int MOST_EVENTS = 50;
     private static final int KEPT_ALIVE = 50;
@@ -45,46 +52,78 @@ class RollingUpgradeIT {
 
     private final Random random = new Random(SEED);
     private final List<RosterProcessBuilder> settings = new ArrayList<>();
-    private final List<ConfigItem> documents = new ArrayList<>();
+
+    @TempDir
+    Path directory;
 
     @Test
-    void losesNothingWithMembersOfTwoVersions() throws Exception {
+    void losesNothingOnTheWayThereAndBack() throws Exception {
         Path released = ReleasedServer.require();
+        int ordersPort = freePort();
         System.out.println("roster.upgrade.seed=" + SEED);
         try (RosterCluster cluster = RosterCluster.start(3, builder -> {
             settings.add(builder);
-            builder.property("roster.watch.progress-interval", "1s");
-            if (settings.size() < 3) {
-                builder.serverJar(released);
-            }
-        }); HttpApi api = new HttpApi(cluster.token())) {
+            builder.property("roster.watch.progress-interval", "1s").serverJar(released);
+        });
+                HttpApi api = new HttpApi(cluster.token());
+                Supervisor supervisor = new Supervisor(cluster, settings, new Random(random.nextLong()));
+                SampleProcess _ = sample("inventory", freePort(), cluster);
+                SampleProcess orders = sample("orders", ordersPort, cluster)) {
+            await("orders finds inventory").atMost(PATIENCE).until(() -> orders.get("/orders/book").startsWith("200"));
             List<Follower> followers = follow(cluster, api);
             registerKeptAlive(cluster, api);
             Churn churn = new Churn(api, cluster.addresses(), NAMESPACES, INSTANCES_OF_EACH, random);
-            try (churn; Heartbeats heartbeats = new Heartbeats(api, cluster.addresses(), "alive", KEPT_ALIVE)) {
-                assertThat(dataVersions(cluster, api)).as("a member of the oldest release says nothing")
-                        .containsExactly("-", "-", NEWEST);
-                changeWithLeader(cluster, api, churn, "m3");
-                changeWithLeader(cluster, api, churn, "m1");
-
-                run(cluster, "m1", RosterProcessBuilder::ownServerJar);
-                changeWithLeader(cluster, api, churn, "m2");
-                changeWithLeader(cluster, api, churn, "m1");
-
-                run(cluster, "m2", RosterProcessBuilder::ownServerJar);
-                changeWithLeader(cluster, api, churn, "m2");
-                await("all say what they know").atMost(PATIENCE)
-                        .until(() -> dataVersions(cluster, api).equals(List.of(NEWEST, NEWEST, NEWEST)));
-
-                run(cluster, "m1", settings -> settings.serverJar(released));
-                changeWithLeader(cluster, api, churn, "m1");
+            LockedPublishers publishers = new LockedPublishers(cluster);
+            ConstantLoad calls = new ConstantLoad(ordersPort, 2, Duration.ofMillis(50));
+            try (churn;
+                    publishers;
+                    calls;
+                    Heartbeats heartbeats = new Heartbeats(api, cluster.addresses(), "alive", KEPT_ALIVE)) {
+                for (int round = 0; round < ROUNDS; round++) {
+                    upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
+                    assertThat(versions(cluster, api)).containsOnly(DataVersion.NEWEST.toString());
+                    upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
+                    assertThat(versions(cluster, api)).as("the oldest release says nothing").containsOnly("-");
+                }
                 assertThat(heartbeats.missing()).as("instances that were kept alive and are gone").isZero();
             }
+            System.out.printf("%d calls between applications, %d failed, the slowest took %d ms%n",
+                    calls.answered() + calls.failures().size(), calls.failures().size(), calls.longest().toMillis());
             judge(churn, followers);
+            publishers.judge(cluster.client());
             assertSameEverywhere(cluster, api, churn.newest());
-            for (ConfigItem document : documents) {
-                assertThat(cluster.client().configs().version("led", document.version())).isEqualTo(document);
-            }
+            assertThat(calls.failures()).isEmpty();
+        }
+    }
+
+    private void upgrade(RosterCluster cluster, Supervisor supervisor, LockedPublishers publishers,
+            UnaryOperator<RosterProcessBuilder> program) throws Exception {
+        Path token = Files.writeString(directory.resolve("token"), cluster.token());
+        String members = cluster.members().stream().map(member -> cluster.id(member) + "=" + member.address())
+                .collect(Collectors.joining(","));
+        supervisor.install(program, KILLS);
+
+        ServerCommand command = ServerCommand.run(directory, Duration.ofMinutes(15), "cluster", "upgrade",
+                "--url=" + cluster.addresses().getFirst(), "--token-file=" + token, "--members=" + members,
+                "--settle=1s", "--restart=" + supervisor.restartCommand());
+
+        System.out.print(command.output());
+        assertThat(command.exitCode()).as(() -> command.output() + cluster.logTails()).isZero();
+        supervisor.awaitCalm();
+        publishers.awaitMore();
+        System.out.printf("The longest wait for a publication was %d ms%n", publishers.takeLongestWait().toMillis());
+    }
+
+    private SampleProcess sample(String name, int port, RosterCluster cluster) throws IOException {
+        return SampleProcess.start(name, port, cluster.addresses().getFirst(), cluster.token(),
+                Files.createDirectory(directory.resolve(name)),
+                Map.of("SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED", "false", "ROSTER_CLIENT_ADDRESSES",
+                        cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(","))));
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
         }
     }
 
@@ -107,40 +146,10 @@ class RollingUpgradeIT {
         }
     }
 
-    /** Has a member lead and waits for changes that were made since. */
-    private void changeWithLeader(RosterCluster cluster, HttpApi api, Churn churn, String leader) {
-        await(leader + " leads").atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
-            if (cluster.id(cluster.awaitLeader()).equals(leader)) {
-                return true;
-            }
-            api.send(cluster.member(leader).address(), "PUT", "/cluster/leader", "{\"id\":\"" + leader + "\"}");
-            return false;
-        });
-        long before = churn.acknowledged();
-        await("changes with " + leader).atMost(PATIENCE).until(() -> churn.acknowledged() >= before + CHANGES);
-        ConfigOperations configs = cluster.client().configs();
-        PublishRequest next = new PublishRequest(ConfigFormat.TEXT, "by " + leader, null);
-        documents.add(
-                documents.isEmpty() ? configs.create("led", next) : configs.publish("led", documents.size(), next));
-        System.out.printf("%s leads: %d changes so far, %d unknown%n", leader, churn.acknowledged(), churn.unknown());
-    }
-
-    /** Has a member go on with another server. */
-    private void run(RosterCluster cluster, String member, UnaryOperator<RosterProcessBuilder> server) {
-        RosterProcess process = cluster.member(member);
-        process.stop();
-        server.apply(settings.get(Integer.parseInt(member.substring(1)) - 1));
-        process.restart();
-        System.out.println(member + " runs the other server");
-    }
-
-    /** Returns what the newest member was told by each. */
-    private static List<String> dataVersions(RosterCluster cluster, HttpApi api) {
-        List<String> versions = new ArrayList<>();
-        for (JsonNode member : api.read(cluster.member("m3").address(), "/cluster").path("members")) {
-            versions.add(member.path("dataVersion").asString("-"));
-        }
-        return versions;
+    /** Returns the newest data version that each member says it knows. */
+    private static List<String> versions(RosterCluster cluster, HttpApi api) {
+        return cluster.members().stream().map(member -> api.read(member.address(), "/cluster").path("members")
+                .path(cluster.members().indexOf(member)).path("dataVersion").asString("-")).toList();
     }
 
     private static void judge(Churn churn, List<Follower> followers) throws InterruptedException {

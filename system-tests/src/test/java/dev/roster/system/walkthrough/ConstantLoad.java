@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Callers of the sample orders, each of which asks again as soon as it is answered, with a short breath in between. */
-final class ConstantLoad implements AutoCloseable {
+public final class ConstantLoad implements AutoCloseable {
     private static final Pattern SERVED_BY = Pattern.compile("\"servedBy\":(\\d+)");
 
     /** Leaves something of a machine with two processors to processes that start meanwhile. */
@@ -36,6 +36,7 @@ final class ConstantLoad implements AutoCloseable {
     private final Map<Integer, AtomicLong> answers = new ConcurrentHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final AtomicLong longest = new AtomicLong();
     private volatile boolean running = true;
     private volatile @Nullable Instant lastFailure;
 
@@ -48,7 +49,7 @@ final class ConstantLoad implements AutoCloseable {
      *
      * @param breath between an answer and the next request of the same caller
      */
-    ConstantLoad(int port, int callers, Duration breath) {
+    public ConstantLoad(int port, int callers, Duration breath) {
         request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/orders/book")).timeout(PATIENCE)
                 .build();
         for (int i = 0; i < callers; i++) {
@@ -57,13 +58,18 @@ final class ConstantLoad implements AutoCloseable {
     }
 
     /** Returns how many requests were answered with status 200. */
-    long answered() {
+    public long answered() {
         return answers.values().stream().mapToLong(AtomicLong::get).sum();
     }
 
     /** Returns what happened to the others. */
-    List<String> failures() {
+    public List<String> failures() {
         return List.copyOf(failures);
+    }
+
+    /** Returns how long the slowest request took. */
+    public Duration longest() {
+        return Duration.ofNanos(longest.get());
     }
 
     /** Returns how many requests an instance has answered with status 200. */
@@ -97,7 +103,9 @@ final class ConstantLoad implements AutoCloseable {
     private void call(Duration breath) {
         try {
             while (running && failures.size() < MOST_FAILURES) {
+                long began = System.nanoTime();
                 ask();
+                longest.accumulateAndGet(System.nanoTime() - began, Math::max);
                 Thread.sleep(breath);
             }
         } catch (InterruptedException e) {

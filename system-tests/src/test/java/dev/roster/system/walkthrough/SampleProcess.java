@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A sample application in a process of its own, with its executable jar from the class path. */
-final class SampleProcess implements AutoCloseable {
+public final class SampleProcess implements AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
@@ -36,7 +36,7 @@ final class SampleProcess implements AutoCloseable {
     }
 
     /** Starts it with further variables of its environment. */
-    static SampleProcess start(String name, int port, URI roster, String token, Path directory,
+    public static SampleProcess start(String name, int port, URI roster, String token, Path directory,
             Map<String, String> environment) throws IOException {
         Path log = directory.resolve(name + "-" + port + ".log");
         ProcessBuilder builder = new ProcessBuilder(
@@ -65,7 +65,7 @@ final class SampleProcess implements AutoCloseable {
     }
 
     /** Returns what the application answers, or why it does not. */
-    String get(String path) {
+    public String get(String path) {
         try {
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(Duration.ofSeconds(5))

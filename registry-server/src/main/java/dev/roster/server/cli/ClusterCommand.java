@@ -1,0 +1,115 @@
+package dev.roster.server.cli;
+
+import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.server.cli.OperatorCommand.Refused;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.convert.DurationStyle;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What is done to all members of a cluster. */
+@Command(name = "cluster", description = "Works on all members of a running cluster.", footer = ClusterCommand.EXAMPLE)
+final class ClusterCommand {
+    static final String EXAMPLE = "%nExample: bin/roster cluster upgrade --url=https://a.example.org:7400 --restart='ssh {host} sudo systemctl restart roster'";
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    private final PrintStream out;
+
+    @Mixin
+    private final ServerConnection server = new ServerConnection();
+
+    ClusterCommand(PrintStream out) {
+        this.out = out;
+    }
+
+    /** Options of an upgrade. */
+    static final class Steps {
+        @Option(names = "--restart", paramLabel = "COMMAND", description = "Starts one member again with the other program, by sh; {member} and {host} in it say which.")
+        String restart = "";
+
+        @Option(names = "--to", paramLabel = "VERSION", description = "What each member has to run afterwards; those that do already are left alone.")
+        @Nullable
+        String version;
+
+        @Option(names = "--members", paramLabel = "NAME=ADDRESS", split = ",", description = "Where members answer, if not on their hosts at the port of --url.")
+        @Nullable
+        Map<String, URI> members;
+
+        @Option(names = "--skip", paramLabel = "NAME", split = ",", description = "Members to leave alone.")
+        @Nullable
+        Set<String> skipped;
+
+        @Option(names = "--timeout", paramLabel = "TIME", description = "For the command, and then for the member to catch up; 5m if none is given.")
+        String timeout = "5m";
+
+        @Option(names = "--settle", paramLabel = "TIME", description = "For how long all have to be well before the next one; 10s if none is given.")
+        String settle = "10s";
+
+        @Option(names = "--outage", description = "Accept that fewer than three voters take no writes meanwhile.")
+        boolean outage;
+    }
+
+    @Command(name = "upgrade", description = "Restarts one member after another with a newer or older program, and stops when something is wrong.", footer = EXAMPLE)
+    String upgrade(@Mixin Steps steps) throws IOException, Refused, InterruptedException {
+        if (!steps.restart.contains("{member}") && !steps.restart.contains("{host}")) {
+            throw new Refused("--restart='" + steps.restart + "' does not say which member to restart. Give a command"
+                    + " with {member} or {host} in it, such as --restart='ssh {host} sudo systemctl restart roster'.");
+        }
+        RollingUpgrade.Plan plan = new RollingUpgrade.Plan(steps.version,
+                Objects.requireNonNullElse(steps.skipped, Set.of()),
+                duration("--timeout", steps.timeout, Duration.ofSeconds(1)),
+                duration("--settle", steps.settle, Duration.ZERO), steps.outage);
+        // Found out only at the leader, it would leave the cluster half upgraded.
+        JsonNode caller = read("/api/v1/identity", JsonNode.class);
+        // The oldest release knows no grants, and no other role than one that holds everywhere.
+        if (!caller.path(caller.has("grants") ? "everywhere" : "role").asString("").equals("admin")) {
+            throw new Refused("Only an admin can hand leadership over, and " + caller.path("name").asString("")
+                    + " is none. Give --user=… with --password-file=…, or --token-file=….");
+        }
+        ClusterStatus cluster = read("/api/v1/cluster", ClusterStatus.class);
+        Map<String, URI> addresses = HttpFleet.addresses(cluster, URI.create(server.address()),
+                Objects.requireNonNullElse(steps.members, Map.of()));
+        try (HttpClient http = server.client()) {
+            return new RollingUpgrade(cluster.members().stream().map(ClusterStatus.Member::id).toList(),
+                    new HttpFleet(http, server.authorization(), cluster, addresses, steps.restart, plan.timeout()),
+                    plan,
+                    out::println).run();
+        }
+    }
+
+    private <T> T read(String path, Class<T> type) throws IOException, Refused {
+        try (InputStream answer = server.get(path)) {
+            return JsonMapper.shared().readValue(answer, type);
+        } catch (JacksonException e) {
+            throw new Refused(
+                    server.address() + " does not answer as Roster does. Give a member's address with --url=….");
+        }
+    }
+
+    private static Duration duration(String option, String value, Duration least) throws Refused {
+        try {
+            Duration duration = DurationStyle.detectAndParse(value, ChronoUnit.SECONDS);
+            if (duration.compareTo(least) >= 0 && duration.compareTo(LONGEST) <= 0) {
+                return duration;
+            }
+        } catch (IllegalArgumentException e) {
+            // Told as one that is out of range.
+        }
+        throw new Refused(option + "=" + value + " is no time from " + least.toSeconds()
+                + " s to a day. Give one such as 30s or 5m.");
+    }
+}

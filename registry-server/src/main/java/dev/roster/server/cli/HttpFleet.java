@@ -1,0 +1,182 @@
+package dev.roster.server.cli;
+
+import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.MemberRequest;
+import dev.roster.server.cli.OperatorCommand.Refused;
+import dev.roster.server.cli.RollingUpgrade.Seen;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.springframework.util.StringUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The members of a cluster, each asked at its own address, and restarted by a command of the operator. */
+final class HttpFleet implements RollingUpgrade.Fleet {
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final int LONGEST_ANSWER = 1 << 20;
+
+    /** Names and hosts come from a server and go into a command line: nothing in them may mean anything to a shell. */
+    private static final Pattern PLAIN = Pattern.compile("[\\w:][\\w.:-]*");
+
+    private final HttpClient http;
+    private final String authorization;
+    private final ClusterStatus cluster;
+    private final Map<String, URI> addresses;
+    private final String restart;
+    private final Duration timeout;
+
+    /**
+     * @param addresses of all members, by name
+     * @param restart for {@code sh}, with {@code {member}} and {@code {host}}
+     * @param timeout of that command
+     */
+    HttpFleet(HttpClient http, String authorization, ClusterStatus cluster, Map<String, URI> addresses, String restart,
+            Duration timeout) {
+        this.http = http;
+        this.authorization = authorization;
+        this.cluster = cluster;
+        this.addresses = Map.copyOf(addresses);
+        this.restart = restart;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Returns where each member is asked: as given, else at its host among the members, with scheme and port of the one that was
+     * asked first.
+     */
+    static Map<String, URI> addresses(ClusterStatus cluster, URI asked, Map<String, URI> given) throws Refused {
+        Map<String, URI> addresses = new HashMap<>();
+        for (ClusterStatus.Member member : cluster.members()) {
+            URI address = given.get(member.id());
+            if (address == null) {
+                address = member.id().equals(cluster.member()) ? asked : beside(asked, member);
+            }
+            if (!PLAIN.matcher(member.id()).matches() || address.getHost() == null
+                    || !PLAIN.matcher(host(address)).matches()
+                    || !String.valueOf(address.getScheme()).matches("https?")) {
+                throw new Refused("'" + address + "' is no address of the member '" + member.id()
+                        + "'. Give one such as --members=" + member.id() + "=https://roster-a.example.org:7400.");
+            }
+            addresses.put(member.id(), address);
+        }
+        for (String name : given.keySet()) {
+            if (!addresses.containsKey(name)) {
+                throw new Refused("--members names '" + name + "', which is no member: there are "
+                        + addresses.keySet().stream().sorted().toList() + ".");
+            }
+        }
+        return addresses;
+    }
+
+    private static URI beside(URI asked, ClusterStatus.Member member) throws Refused {
+        String address = member.address();
+        try {
+            if (address != null) {
+                return new URI(asked.getScheme(), null, address.substring(0, address.lastIndexOf(':')), asked.getPort(),
+                        null, null, null);
+            }
+        } catch (URISyntaxException e) {
+            // As if it had none.
+        }
+        throw new Refused("The address of " + member.id() + " is not known. Start it, remove it, or give --members="
+                + member.id() + "=ADDRESS.");
+    }
+
+    private static String host(URI address) {
+        return StringUtils.deleteAny(address.getHost(), "[]");
+    }
+
+    @Override
+    public Seen look(String member) throws Refused, InterruptedException {
+        try {
+            ClusterStatus status = JSON.readValue(accepted(member, request(member, "/api/v1/cluster")),
+                    ClusterStatus.class);
+            if (!status.member().equals(member) || !Objects.equals(status.cluster(), cluster.cluster())) {
+                throw new Refused(address(member) + " is " + status.member() + " of the cluster " + status.cluster()
+                        + ", not " + member + " of " + cluster.cluster() + ". Give its own address: --members=" + member
+                        + "=ADDRESS.");
+            }
+            String started = JSON.readTree(accepted(member, request(member, "/actuator/metrics/process.start.time")))
+                    .required("measurements").toString();
+            return new Seen(status, send(member, request(member, "/actuator/health/readiness")).statusCode() == 200,
+                    started);
+        } catch (JacksonException e) {
+            throw new Refused(member + " does not answer at " + address(member) + " as Roster does.");
+        }
+    }
+
+    @Override
+    public void handOver(String leader, String successor) throws Refused, InterruptedException {
+        accepted(leader, request(leader, "/api/v1/cluster/leader").header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(JSON.writeValueAsString(new MemberRequest(successor)))));
+    }
+
+    @Override
+    public void restart(String member) throws Refused, InterruptedException {
+        String command = restart.replace("{member}", member).replace("{host}", host(address(member)));
+        Process process;
+        try {
+            process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
+        } catch (IOException e) {
+            throw new Refused("the command of --restart can't be run: " + e.getMessage());
+        }
+        if (!process.waitFor(timeout)) {
+            process.descendants().forEach(ProcessHandle::destroy);
+            process.destroy();
+            throw new Refused("the command of --restart was ended after " + timeout.toSeconds()
+                    + " s. It has to return when the member is started, and leave it running.");
+        }
+        if (process.exitValue() != 0) {
+            throw new Refused("the command of --restart ended with exit code " + process.exitValue() + ".");
+        }
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void sleep(Duration time) throws InterruptedException {
+        Thread.sleep(time);
+    }
+
+    private URI address(String member) {
+        return Objects.requireNonNull(addresses.get(member));
+    }
+
+    private HttpRequest.Builder request(String member, String path) {
+        return HttpRequest.newBuilder(address(member).resolve(path)).timeout(PATIENCE).header("Authorization",
+                authorization);
+    }
+
+    private String accepted(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
+        HttpResponse<String> answer = send(member, request);
+        if (answer.statusCode() != 200) {
+            throw new Refused(member + " answers " + answer.statusCode() + " at " + answer.uri() + ": "
+                    + StringUtils.truncate(answer.body(), 300));
+        }
+        return answer.body();
+    }
+
+    private HttpResponse<String> send(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
+        try {
+            return http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), LONGEST_ANSWER));
+        } catch (IOException e) {
+            throw new Refused(member + " does not answer at " + address(member)
+                    + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")") + "; its log says why.");
+        }
+    }
+}

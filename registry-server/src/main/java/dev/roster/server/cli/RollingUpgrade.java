@@ -1,0 +1,280 @@
+package dev.roster.server.cli;
+
+import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.server.cli.OperatorCommand.Refused;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restarts the members of a cluster one after another, the leader last and not while it leads. A member is touched only when all
+ * are well, so whatever goes wrong takes no more than one away. It asks nothing that the oldest release can't answer, and so goes
+ * back as well as forth. Used once, by one thread.
+ */
+final class RollingUpgrade {
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** A cluster that is not well to begin with is not waited for: this covers an election. */
+    private static final Duration AT_FIRST = Duration.ofSeconds(10);
+
+    private static final int HAND_OVERS = 5;
+
+    private final Fleet fleet;
+    private final Plan plan;
+    private final Consumer<String> say;
+    private final List<String> members;
+    private final Set<String> done;
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    /** The members as an operator reaches them, and the time that this takes. */
+    interface Fleet {
+
+        /** Asks a member how it is. */
+        Seen look(String member) throws Refused, InterruptedException;
+
+        /** Asks the leader to hand over. */
+        void handOver(String leader, String successor) throws Refused, InterruptedException;
+
+        /** Has a member stopped and started again; may return before either has happened. */
+        void restart(String member) throws Refused, InterruptedException;
+
+        long nanoTime();
+
+        void sleep(Duration time) throws InterruptedException;
+    }
+
+    /**
+     * What a member says of itself.
+     *
+     * @param process tells one run of its program from the next
+     */
+    record Seen(ClusterStatus status, boolean ready, String process) {
+
+        ClusterStatus.Member self() {
+            return status.members().stream().filter(member -> member.id().equals(status.member())).findFirst()
+                    .orElse(new ClusterStatus.Member(status.member(), null, false, true));
+        }
+    }
+
+    /**
+     * What the operator wants.
+     *
+     * @param version that each member has to tell afterwards, null for any; who tells it already is left alone
+     * @param skipped members that are left alone
+     * @param timeout until all have to be well again after a restart
+     * @param settle for how long they have to stay so before the next one
+     * @param outage whether a restart may take the majority away
+     */
+    record Plan(@Nullable String version, Set<String> skipped, Duration timeout, Duration settle, boolean outage) {}
+
+    RollingUpgrade(List<String> members, Fleet fleet, Plan plan, Consumer<String> say) {
+        this.members = List.copyOf(members);
+        this.fleet = fleet;
+        this.plan = plan;
+        this.say = say;
+        this.done = new LinkedHashSet<>(plan.skipped().stream().sorted().toList());
+    }
+
+    /** Returns what to say at the end. */
+    String run() throws Refused, InterruptedException {
+        begin();
+        int restarted = 0;
+        for (Optional<String> next = next(); next.isPresent(); next = next()) {
+            try {
+                upgrade(next.get());
+            } catch (Refused e) {
+                throw new Refused(
+                        "Stopped at " + next.get() + ": " + e.getMessage() + "\n" + whereItStands(next.get()));
+            }
+            done.add(next.get());
+            restarted++;
+        }
+        return "Restarted " + restarted + " of " + members.size() + " members. All are well, and " + leader()
+                + " leads.";
+    }
+
+    private void begin() throws Refused, InterruptedException {
+        for (String skipped : done) {
+            if (!members.contains(skipped)) {
+                throw new Refused("--skip=" + skipped + " is no member: there are " + members + ".");
+            }
+        }
+        try {
+            awaitWell(Map.of(), AT_FIRST, Duration.ZERO);
+        } catch (Refused e) {
+            throw new Refused("Nothing was restarted: " + e.getMessage()
+                    + " All members have to be well first; repair or remove those that are not.");
+        }
+        long voters = members.stream().filter(this::votes).count();
+        if (voters < 3 && !plan.outage()) {
+            throw new Refused("Nothing was restarted: with " + voters + (voters == 1 ? " voter" : " voters")
+                    + ", nothing can be written while one restarts. Add members, or accept it with --outage.");
+        }
+        say.accept("All " + members.size() + " members are well, and " + leader() + " leads. Data version "
+                + Objects.requireNonNullElse(of(leader()).status().dataVersion(), 1)
+                + " is in use; a program that does not know it refuses to start.");
+        for (String member : members) {
+            if (plan.version() != null && plan.version().equals(of(member).self().version()) && done.add(member)) {
+                say.accept(member + " runs " + plan.version() + " already");
+            }
+        }
+    }
+
+    /** Learners first, since nobody misses them if the new program fails. The leader last, so that it changes once. */
+    private Optional<String> next() {
+        return members.stream().filter(member -> !done.contains(member))
+                .min(Comparator.comparing((String member) -> member.equals(leader())).thenComparing(this::votes));
+    }
+
+    private void upgrade(String member) throws Refused, InterruptedException {
+        relieve(member);
+        long began = fleet.nanoTime();
+        Map<String, String> replaced = Map.of(member, of(member).process());
+        say.accept(member + " restarts");
+        fleet.restart(member);
+        awaitWell(replaced, plan.timeout().plus(plan.settle()), plan.settle());
+        String version = of(member).self().version();
+        String runs = version == null ? "a version that it does not tell" : version;
+        if (plan.version() != null && !plan.version().equals(version)) {
+            throw new Refused("it runs " + runs + ", not " + plan.version()
+                    + ". See that the command of --restart installs the new program.");
+        }
+        say.accept(member + " runs " + runs + " and has caught up (" + since(began).toSeconds() + " s)");
+    }
+
+    private void relieve(String member) throws Refused, InterruptedException {
+        Optional<String> successor = members.stream().filter(other -> !other.equals(member) && votes(other))
+                .max(Comparator.comparing(done::contains));
+        String refusal = "it was elected again";
+        for (int attempt = 0; successor.isPresent() && leader().equals(member); attempt++) {
+            if (attempt == HAND_OVERS) {
+                throw new Refused("it leads, and " + successor.get() + " does not take over: " + refusal);
+            }
+            say.accept(member + " hands leadership over to " + successor.get());
+            try {
+                fleet.handOver(member, successor.get());
+            } catch (Refused e) {
+                // An election may have come in between: who leads tells.
+                refusal = String.valueOf(e.getMessage());
+            }
+            fleet.sleep(POLL);
+            awaitWell(Map.of(), plan.timeout(), Duration.ZERO);
+        }
+    }
+
+    /**
+     * Waits until all members have been well for a while, each in one process: one that ends soon after every start is ready in
+     * between.
+     *
+     * @param replaced processes that have to be gone, by member
+     */
+    private void awaitWell(Map<String, String> replaced, Duration timeout, Duration settle)
+            throws Refused, InterruptedException {
+        long began = fleet.nanoTime();
+        long wellSince = began;
+        boolean well = false;
+        String fault = "they did not stay well for " + settle.toSeconds() + " s.";
+        while (true) {
+            try {
+                lookAtAll(replaced);
+                if (!well) {
+                    well = true;
+                    wellSince = fleet.nanoTime();
+                }
+                if (since(wellSince).compareTo(settle) >= 0) {
+                    return;
+                }
+            } catch (Refused e) {
+                well = false;
+                fault = String.valueOf(e.getMessage());
+            }
+            if (since(began).compareTo(timeout) >= 0) {
+                throw new Refused("after " + timeout.toSeconds() + " s, " + fault);
+            }
+            fleet.sleep(POLL);
+        }
+    }
+
+    /** Refuses with the first fault that it finds. */
+    private void lookAtAll(Map<String, String> replaced) throws Refused, InterruptedException {
+        // Under load nobody is ever level with the leader: each has to have what anybody had at the last look.
+        long revision = seen.values().stream().mapToLong(last -> last.status().revision()).max().orElse(0);
+        // Who is away makes the others complain, so it is named before they are heard.
+        List<String> restarted = new ArrayList<>();
+        for (String member : members) {
+            Seen now = fleet.look(member);
+            Seen last = seen.put(member, now);
+            if (last != null && !last.process().equals(now.process())) {
+                restarted.add(member);
+            }
+        }
+        for (String member : members) {
+            if (of(member).process().equals(replaced.get(member))) {
+                throw new Refused(
+                        member + " is still the same process. See that the command of --restart restarts it.");
+            }
+            if (!of(member).ready()) {
+                throw new Refused(member + " is not ready; its log says why.");
+            }
+        }
+        for (String member : members) {
+            check(of(member).status(), revision);
+        }
+        if (!restarted.isEmpty()) {
+            throw new Refused(restarted.getFirst() + " has just started again; its log says why it ended.");
+        }
+    }
+
+    private void check(ClusterStatus status, long revision) throws Refused {
+        List<String> known = status.members().stream().map(ClusterStatus.Member::id).toList();
+        if (!known.equals(members)) {
+            throw new Refused(status.member() + " knows the members " + known + ", not " + members + ".");
+        }
+        for (ClusterStatus.Member other : status.members()) {
+            if (!other.reachable()) {
+                throw new Refused(status.member() + " does not reach " + other.id() + ".");
+            }
+        }
+        if (status.leader() == null || !status.leader().equals(leader())) {
+            throw new Refused("the members do not agree on a leader.");
+        }
+        if (status.revision() < revision) {
+            throw new Refused(status.member() + " lacks " + (revision - status.revision()) + " revisions.");
+        }
+    }
+
+    private String whereItStands(String failed) {
+        String left = members.stream().filter(member -> !done.contains(member) && !member.equals(failed))
+                .collect(Collectors.joining(", "));
+        return "Done: " + (done.isEmpty() ? "none" : String.join(", ", done)) + ". Not touched: "
+                + (left.isEmpty() ? "none" : left) + ". Members of two versions work together. Repair " + failed
+                + ", or start its former program; then run this again"
+                + (done.isEmpty() ? "." : " with --skip=" + String.join(",", done) + ".");
+    }
+
+    private Seen of(String member) {
+        return Objects.requireNonNull(seen.get(member));
+    }
+
+    private boolean votes(String member) {
+        return of(member).self().voter();
+    }
+
+    private String leader() {
+        return Objects.requireNonNullElse(of(members.getFirst()).status().leader(), "");
+    }
+
+    private Duration since(long nanoTime) {
+        return Duration.ofNanos(fleet.nanoTime() - nanoTime);
+    }
+}
