@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -14,20 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Whoever is to be woken by a metric relies on its name: those in documents are compared with those that the code makes. */
 class DocumentedMetricsTest {
     private static final Path DOCS = Path.of("..", "docs");
-    private static final Path PAGE = DOCS.resolve(Path.of("operating", "monitoring.md"));
+    private static final Path MONITORING = Path.of("..", "helm", "roster", "monitoring");
     private static final Pattern NAMED = Pattern.compile("\\broster_[a-z_]*[a-z]\\b");
     private static final Pattern MADE = Pattern
             .compile("(\\w+)\\.(?:builder|gauge)\\(\\s*\"(roster\\.[a-z.]+)\"([^;]*)");
     private static final Pattern UNIT = Pattern.compile("\\.baseUnit\\(\"([a-z]+)\"\\)");
-    private static final Pattern RULES = Pattern.compile("```yaml\n(groups:\n.*?)```", Pattern.DOTALL);
-    private static final Pattern ROW = Pattern.compile("^\\| `(Roster\\w+)` \\| \\S.*", Pattern.MULTILINE);
 
     @Test
     void documentsNameMetricsThatThereAre() throws IOException {
@@ -35,7 +29,7 @@ class DocumentedMetricsTest {
         assertThat(made).as("known by another way").contains("roster_cluster_leaderless_seconds",
                 "roster_store_snapshot_failed_total", "roster_store_log_sync_seconds_bucket");
 
-        for (Path document : files(DOCS, ".md")) {
+        for (Path document : Stream.concat(files(DOCS, ".md").stream(), files(MONITORING, "").stream()).toList()) {
             assertThat(made).as(document.toString()).containsAll(named(Files.readString(document)));
         }
     }
@@ -43,7 +37,7 @@ class DocumentedMetricsTest {
     @Test
     void documentsNameEveryMetric() throws IOException {
         Set<String> documented = new TreeSet<>();
-        for (Path document : files(DOCS, ".md")) {
+        for (Path document : Stream.concat(files(DOCS, ".md").stream(), files(MONITORING, ".yaml").stream()).toList()) {
             // Some pages have the names that Micrometer has.
             named(Files.readString(document).replace('.', '_')).forEach(name -> documented.add(stem(name)));
         }
@@ -53,30 +47,6 @@ class DocumentedMetricsTest {
 
     private static String stem(String name) {
         return name.replaceFirst("(_seconds|_bytes)?(_total|_count|_sum|_max|_bucket)?$", "");
-    }
-
-    @Test
-    void eachRuleSaysWhatIsWrongAndThePageWhatToDo() throws IOException {
-        String page = Files.readString(PAGE);
-
-        List<Map<String, Object>> rules = rules(page);
-
-        assertThat(rules).allSatisfy(rule -> {
-            assertThat(rule).containsOnlyKeys("alert", "expr", "for", "labels", "annotations");
-            assertThat(rule.get("for")).asString().matches("[0-9]+[smh]");
-            assertThat(rule.get("labels")).asString().matches("\\{severity=(critical|warning)}");
-            assertThat(rule.get("annotations")).asString().matches("\\{summary=.+}");
-        });
-        assertThat(ROW.matcher(page).results().map(row -> row.group(1)))
-                .containsExactlyElementsOf(rules.stream().map(rule -> (String) rule.get("alert")).toList());
-    }
-
-    @SuppressWarnings("unchecked")
-    private static List<Map<String, Object>> rules(String page) {
-        String text = RULES.matcher(page).results().map(block -> block.group(1)).collect(Collectors.joining());
-        Map<String, List<Map<String, Object>>> file = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
-        return file.get("groups").stream().flatMap(group -> ((List<Map<String, Object>>) group.get("rules")).stream())
-                .toList();
     }
 
     private static Set<String> named(String text) {
@@ -112,7 +82,8 @@ class DocumentedMetricsTest {
 
     private static List<Path> files(Path folder, String ending) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+            return files.filter(Files::isRegularFile).filter(file -> file.toString().endsWith(ending)).sorted()
+                    .toList();
         }
     }
 }

@@ -1,0 +1,188 @@
+# Alerts of Roster, a file for rule_files of Prometheus. docs/operating/monitoring.md says what to do when one fires.
+#
+# Every selector begins with the job, so that one replacement makes the rules those of another job.
+# increase() misses what a member counts between its start and the first scrape. So rules about single failures also ask
+# whether a member that started within their window has counted any.
+groups:
+  - name: roster-members
+    rules:
+      - alert: RosterNotScraped
+        expr: absent(up{job="roster"})
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Prometheus knows no member of Roster, so no other alert can fire"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosternotscraped
+      - alert: RosterMemberDown
+        expr: up{job="roster"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer Prometheus"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberdown
+      - alert: RosterMemberRestarts
+        expr: changes(process_start_time_seconds{job="roster"}[30m]) >= 3
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has started {{ $value }} times within half an hour"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberrestarts
+      - alert: RosterNoLeader
+        expr: roster_cluster_leaderless_seconds{job="roster"} > 30
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader: it refuses writes, and reads may be old"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosternoleader
+      - alert: RosterMemberUnreachable
+        expr: roster_cluster_unreachable{job="roster"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach {{ $value }} of the other members"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberunreachable
+      - alert: RosterMemberBehind
+        expr: max without (instance, pod) (roster_cluster_lag{job="roster"}) > 1000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.member }} lacks {{ $value }} entries that the leader has"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberbehind
+  - name: roster-store
+    rules:
+      - alert: RosterNothingApplied
+        expr: roster_store_apply_stuck{job="roster"} == 1
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not apply what is committed"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosternothingapplied
+      - alert: RosterDiskFills
+        expr: roster_store_disk_usable_bytes{job="roster"} < 1024 * 1024 * 1024
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk with the data of {{ $labels.instance }} has {{ $value | humanize1024 }}B left"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterdiskfills
+      - alert: RosterDiskSlow
+        expr: |-
+          rate(roster_store_log_sync_seconds_sum{job="roster"}[5m])
+          / rate(roster_store_log_sync_seconds_count{job="roster"}[5m]) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for a sync"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterdiskslow
+      - alert: RosterStoreFills
+        expr: roster_store_state_size_bytes{job="roster"} / roster_store_state_limit_bytes{job="roster"} > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store of {{ $labels.instance }} is {{ $value | humanizePercentage }} full"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterstorefills
+      - alert: RosterSnapshotFails
+        expr: |-
+          increase(roster_store_snapshot_failed_total{job="roster"}[15m]) > 0
+          or (roster_store_snapshot_failed_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write a snapshot, so its log grows"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostersnapshotfails
+  - name: roster-callers
+    rules:
+      - alert: RosterRequestsFail
+        expr: |-
+          sum without (error, exception, method, outcome, status, uri) (
+            rate(http_server_requests_seconds_count{job="roster", uri!~"/actuator.*", status=~"5.."}[5m]))
+          / sum without (error, exception, method, outcome, status, uri) (
+            rate(http_server_requests_seconds_count{job="roster", uri!~"/actuator.*"}[5m])) > 0.05
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} fails {{ $value | humanizePercentage }} of the requests"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterrequestsfail
+      - alert: RosterOverloaded
+        expr: increase(roster_work_refused_total{job="roster"}[5m]) + increase(roster_bodies_refused_total{job="roster"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has refused requests for ten minutes because others took long"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosteroverloaded
+      - alert: RosterInstancesHeldBack
+        expr: max without (instance, pod) (roster_lease_held_back{job="roster"}) == 1
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "Very many instances fell silent at once; they are kept for now"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterinstancesheldback
+      - alert: RosterServiceProtected
+        expr: max without (instance, pod) (roster_registry_services_protected{job="roster"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} services have so few healthy instances that callers are given all"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterserviceprotected
+  - name: roster-configuration
+    rules:
+      - alert: RosterPublicationFailed
+        expr: |-
+          increase(roster_config_scheduled_total{job="roster", outcome="failed"}[15m]) > 0
+          or (roster_config_scheduled_total{job="roster", outcome="failed"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "A change set could not be published when it was due"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterpublicationfailed
+      - alert: RosterGitFailing
+        expr: |-
+          max without (instance, pod) (roster_git_failing{job="roster"}) > 0
+          or sum without (instance, pod, outcome) (increase(roster_git_fetches_total{job="roster", outcome="failed"}[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A namespace does not get what is pushed to its Git repository"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostergitfailing
+      - alert: RosterSecretUnreadable
+        expr: |-
+          increase(roster_config_secrets_total{job="roster", outcome="failed"}[15m]) > 0
+          or (roster_config_secrets_total{job="roster", outcome="failed"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot decrypt a secret of configuration"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostersecretunreadable
+  - name: roster-security
+    rules:
+      - alert: RosterCertificateEnds
+        expr: roster_certificate_remaining_seconds{job="roster"} < 7 * 86400
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate that {{ $labels.instance }} shows to {{ $labels.shown_to }} ends in {{ $value | humanizeDuration }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostercertificateends
+      - alert: RosterTokenEnds
+        expr: min without (instance, pod) (roster_token_remaining_seconds{job="roster"}) < 7 * 86400
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "Token {{ $labels.token }} of {{ $labels.user }} is in use and ends in {{ $value | humanizeDuration }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rostertokenends
+      - alert: RosterAuditIncomplete
+        expr: |-
+          increase(roster_audit_omitted_total{job="roster"}[15m]) > 0
+          or (roster_audit_omitted_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has left out entries of the audit log"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterauditincomplete
+      - alert: RosterAuditUnsent
+        expr: |-
+          increase(roster_audit_unsent_total{job="roster"}[15m]) > 0
+          or (roster_audit_unsent_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not get the audit log to its {{ $labels.outlet }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterauditunsent
