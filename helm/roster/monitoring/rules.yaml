@@ -73,6 +73,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for a sync"
           runbook_url: https://roster.dev/docs/operating/monitoring#rosterdiskslow
+      - alert: RosterKeysRefused
+        expr: roster_keys_full{job="roster"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new keys: they do not get the last quarter of the store"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterkeysrefused
       - alert: RosterStoreFills
         expr: roster_store_state_size_bytes{job="roster"} / roster_store_state_limit_bytes{job="roster"} > 0.8
         for: 10m
@@ -121,7 +128,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} services have so few healthy instances that callers are given all"
+          summary: "Services with so few healthy instances that callers are given all: {{ $value }}"
           runbook_url: https://roster.dev/docs/operating/monitoring#rosterserviceprotected
   - name: roster-configuration
     rules:
@@ -184,5 +191,5 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not get the audit log to its {{ $labels.outlet }}"
+          summary: "{{ $labels.instance }} leaves out entries of the audit log that are for {{ $labels.outlet }}"
           runbook_url: https://roster.dev/docs/operating/monitoring#rosterauditunsent
