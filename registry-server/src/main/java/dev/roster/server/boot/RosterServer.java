@@ -31,7 +31,7 @@ public class RosterServer {
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
             System.exit(new OperatorCommand(System.out, System.err).run(args));
         }
-        builder().run(args);
+        builder().listeners(new JsonLogs()).run(args);
         StartGarbage.dropSoon();
     }
 
