@@ -70,6 +70,7 @@
         <archunit.version>1.4.2</archunit.version>
         <atomix.version>3.1.12</atomix.version>
         <axe.version>4.11.0</axe.version>
+        <aws-sdk.version>2.59.7</aws-sdk.version>
         <bouncycastle.version>1.87</bouncycastle.version>
         <curator.version>5.9.0</curator.version>
         <dnsjava.version>3.7.1</dnsjava.version>
@@ -361,6 +362,28 @@
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcutil-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
+            </dependency>
+
+            <!-- Only the signer of requests to S3 (docs/internals/decisions/0033-scheduled-backups.md). -->
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>http-auth-aws</artifactId>
+                <version>${aws-sdk.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>http-auth-spi</artifactId>
+                <version>${aws-sdk.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>http-client-spi</artifactId>
+                <version>${aws-sdk.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>identity-spi</artifactId>
+                <version>${aws-sdk.version}</version>
             </dependency>
 
             <!-- Namespaces that follow Git (docs/internals/decisions/0025-git.md). sshd-osgi holds sshd-core and sshd-common. -->

@@ -81,6 +81,22 @@ operator_command() {
   exec "$jdk/bin/java" @registry-server/jvm.options -jar "$server_jar" "$@"
 }
 
+# backups_command ARGUMENT…: runs where the caller is, from where all its files and folders are meant.
+backups_command() {
+  case $* in
+    *'--password-file='* | *'--token-file='*) ;;
+    'take' | 'take '*)
+      case $data in
+        /*) set -- "$@" "--password-file=$data/admin-password" ;;
+        *) set -- "$@" "--password-file=$root/$data/admin-password" ;;
+      esac
+      ;;
+  esac
+  build_server
+  cd "$caller" || exit 1
+  exec "$jdk/bin/java" -jar "$root/$server_jar" backups "$@"
+}
+
 # data_command COMMAND ARGUMENT…: what is done to the data of a server that does not run.
 data_command() {
   case $* in

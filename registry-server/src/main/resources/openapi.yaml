@@ -4970,6 +4970,61 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/backups:
+    get:
+      operationId: getBackups
+      tags: [cluster]
+      summary: How the backups go that the cluster keeps
+      description: >-
+        What the leader says, on whichever member is asked; without a leader, what this member remembers. The leader lists the
+        storage after each backup and once a minute. Role admin.
+      responses:
+        '200':
+          description: Schedule, last attempt and backups; without `to` if the cluster keeps none
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+              example:
+                to: s3://backups/roster
+                schedule: 0 2 * * *
+                keep: 7
+                running: false
+                lastVerified: '2026-12-26T02:00:00.413Z'
+                nextRun: '2026-12-27T02:00:00Z'
+                overdue: PT0S
+                lastRun: {member: member-1, began: '2026-12-26T02:00:00.410Z', ended: '2026-12-26T02:00:03.100Z', backup: roster-20261226T020000.413Z-5f0c2a9e41b7-r184207.backup, failures: 0}
+                listedBy: member-1
+                total: 1
+                backups:
+                  - {name: roster-20261226T020000.413Z-5f0c2a9e41b7-r184207.backup, time: '2026-12-26T02:00:00.413Z', revision: 184207, bytes: 9437184, state: verified, checked: '2026-12-26T02:00:03Z'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: requestBackup
+      tags: [cluster]
+      summary: Has the leader take a backup into the storage now
+      description: >-
+        Answers before it is taken: `running` says when it is over, and `lastRun` what came of it. Requests that come before it
+        begins are answered by the same backup. Refused as a conflict unless `roster.backup.to` is set. Role admin.
+      responses:
+        '202':
+          description: The leader will take it
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStatus'}
+              example: {to: /backups, keep: 7, running: true, overdue: PT0S, listedBy: member-1, total: 0, backups: []}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/usage:
     get:
       operationId: getClusterUsage
@@ -8728,6 +8783,46 @@ components:
         inBackup: {$ref: '#/components/schemas/Inventory'}
         inCluster: {$ref: '#/components/schemas/Inventory'}
         hasCaller: {type: boolean, description: Whether it has a user with the name of the caller}
+
+    BackupStatus:
+      type: object
+      required: [running, overdue, total, backups]
+      properties:
+        to: {type: string, description: 'A folder or s3://bucket/prefix; absent if the cluster keeps no backups'}
+        schedule: {type: string, description: As it was set; absent if backups are taken on request only}
+        keep: {type: integer, format: int32, description: How many of the newest verified ones stay}
+        keepFor: {type: string, format: duration, description: Younger ones stay as well}
+        running: {type: boolean, description: Whether one is under way or has been asked for}
+        lastVerified: {type: string, format: date-time, description: When the newest verified one was taken}
+        nextRun: {type: string, format: date-time, description: When the next attempt begins}
+        overdue: {type: string, format: duration, description: For how long the schedule has been waiting for a verified backup}
+        lastRun: {$ref: '#/components/schemas/BackupRun'}
+        storageProblem: {type: string, description: Why the storage could not be listed the last time}
+        listedBy: {type: string, description: The member that has listed the storage}
+        total: {type: integer, format: int32, description: How many backups of this cluster the storage has}
+        backups: {type: array, description: 'The newest 100, the newest first', items: {$ref: '#/components/schemas/StoredBackup'}}
+
+    BackupRun:
+      type: object
+      required: [member, began, ended, failures]
+      properties:
+        member: {type: string}
+        began: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        backup: {type: string, description: Name of the verified backup; absent if the attempt has failed}
+        problem: {type: string, description: 'Why it has failed, or else what has gone wrong with older backups'}
+        failures: {type: integer, format: int32, description: How many attempts have failed in a row}
+
+    StoredBackup:
+      type: object
+      required: [name, time, revision, bytes, state]
+      properties:
+        name: {type: string}
+        time: {type: string, format: date-time}
+        revision: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+        state: {type: string, enum: [verified, unverified, damaged]}
+        checked: {type: string, format: date-time, description: When it was last found to be so}
 
     Inventory:
       type: object

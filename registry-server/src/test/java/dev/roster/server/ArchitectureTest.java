@@ -222,6 +222,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void backupsKnowTheClusterAndNoFeature() {
+        check(classes().that().resideInAPackage(in("backup")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("backup"), in("cluster"), in("store"), in("security"),
+                        "io.micrometer.core.."))
+                .because("a backup is the whole state, whatever it means and wherever it goes"));
+        check(classes().that().resideInAPackage(in("backup.s3")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("backup.."), "javax.net.ssl..", "javax.xml.stream..",
+                        "software.amazon.awssdk.http..", "software.amazon.awssdk.identity.spi.."))
+                .because("the SDK only signs: its other parts look for credentials where nobody has put them"));
+    }
+
+    @Test
     void outletsOfTheAuditLogKnowSecurityAlone() {
         check(classes().that().resideInAPackage(in("outlet")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("outlet"), in("security"), in("security.audit"), "javax.net.ssl..",

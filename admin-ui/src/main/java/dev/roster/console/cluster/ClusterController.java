@@ -1,6 +1,7 @@
 package dev.roster.console.cluster;
 
 import dev.roster.api.Page;
+import dev.roster.api.cluster.BackupStatus;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
@@ -28,6 +29,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** How the cluster is. The page is needed most when there is no leader, so it does without what only a leader knows. */
@@ -52,7 +54,7 @@ class ClusterController {
     }
 
     @GetMapping
-    String show(Rights rights, Api api, Model model) {
+    String show(@RequestParam(defaultValue = "") String backups, Rights rights, Api api, Model model) {
         rights.requireEverywhere(Role.READER);
         ClusterStatus cluster = api.ask(ApiCall.get("/cluster"), ClusterStatus.class);
         // A server of 0.1.0 does not know the operation.
@@ -62,12 +64,13 @@ class ClusterController {
         Quorum quorum = Quorum.of(cluster.members());
         boolean led = cluster.leader() != null && quorum.spare() >= 0;
         boolean admin = rights.mayEverywhere(Role.ADMIN);
+        KeptBackups kept = admin ? keptBackups(api, backups.equals("all")) : null;
         model.addAttribute("cluster", cluster).addAttribute("quorum", quorum).addAttribute("rows", rows)
                 .addAttribute("led", led).addAttribute("admin", admin)
                 .addAttribute("state", rows.stream().map(MemberRow::load).filter(Objects::nonNull)
                         .map(MemberRow.Load::state).max(Comparator.comparingInt(Level::percent)).orElse(null))
                 .addAttribute("leases", led ? leasesIfTold(api) : null)
-                .addAttribute("backups", admin ? lastBackups(api) : null);
+                .addAttribute("kept", kept).addAttribute("backups", admin && kept == null ? lastBackups(api) : null);
         return "console/cluster/cluster";
     }
 
@@ -76,6 +79,13 @@ class ClusterController {
         rights.requireEverywhere(Role.ADMIN);
         Download.send(response, "roster-" + FILE_TIME.format(moments.now()) + ".backup",
                 MediaType.APPLICATION_OCTET_STREAM_VALUE, out -> api.download(ApiCall.get("/cluster/backup"), out));
+    }
+
+    @PostMapping("/backups")
+    String requestBackup(Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.post("/cluster/backups"));
+        Flash.done(redirect, "cluster.kept.requested");
+        return "redirect:/console/cluster";
     }
 
     @GetMapping("/leases")
@@ -101,7 +111,13 @@ class ClusterController {
         }
     }
 
-    /** Roster keeps no files, so only the audit log knows of backups. An empty page has a cursor if older entries may have one. */
+    /** Null if the cluster keeps none, or is of a version that can't. */
+    private static @Nullable KeptBackups keptBackups(Api api, boolean all) {
+        return api.find(ApiCall.get("/cluster/backups"), BackupStatus.class, "not-found")
+                .filter(status -> status.to() != null).map(status -> KeptBackups.of(status, all)).orElse(null);
+    }
+
+    /** Of backups that were downloaded only the audit log knows. An empty page has a cursor if older entries may have one. */
     private static Page<AuditRecord> lastBackups(Api api) {
         ApiCall call = ApiCall.get("/audit").query("action", "cluster.backup").query("outcome", "done")
                 .query("limit", SHOWN_BACKUPS);

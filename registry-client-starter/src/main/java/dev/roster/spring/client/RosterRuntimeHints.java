@@ -3,6 +3,7 @@ package dev.roster.spring.client;
 import dev.roster.api.Page;
 import dev.roster.api.Problem;
 import dev.roster.api.cluster.BackupContents;
+import dev.roster.api.cluster.BackupStatus;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
@@ -223,7 +224,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
-            SignOfLife.class, ClusterUsage.class, BackupContents.class,
+            SignOfLife.class, ClusterUsage.class, BackupContents.class, BackupStatus.class,
             KeyListing.class, KeyTrees.class, KeyWritten.class, KeysDeleted.class, KeyLease.class,
             KeyTransactionRequest.class, KeyTransactionResult.class,
             AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,

@@ -75,6 +75,7 @@ public final class OperatorCommand {
         SecureRandom random = new SecureRandom();
         ConfigCommand config = new ConfigCommand();
         return new CommandLine(this).addSubcommand(new BackupCommand()).addSubcommand(new RestoreCommand())
+                .addSubcommand(new BackupsCommand())
                 .addSubcommand(new ForceNewClusterCommand()).addSubcommand(new MembersCommand())
                 .addSubcommand(new ClusterCommand(out))
                 .addSubcommand(new CommandLine(config).addSubcommand(new ConfigExportCommand(config))

@@ -36,7 +36,7 @@ public final class BackupFile {
     }
 
     /** Reads a file from end to end, which messages call by a name. */
-    static BackupFile check(Path path, String name) throws IOException {
+    public static BackupFile check(Path path, String name) throws IOException {
         return check(path, name, DataVersion.NEWEST);
     }
 
@@ -72,7 +72,7 @@ public final class BackupFile {
     private static UnusableBackupException newer(String name) {
         return new UnusableBackupException(
                 name + " was written by a newer version of Roster, in a form that this one does not know.",
-                "Restore it with the version that wrote it, or a later one.");
+                "Restore it with the version that wrote it, or a later one.", true);
     }
 
     private static BackupReader.Identity identify(Path path) throws IOException {
@@ -117,6 +117,7 @@ public final class BackupFile {
         private static final long serialVersionUID = 1L;
 
         private final String action;
+        private final boolean newer;
 
         /**
          * Makes the exception.
@@ -125,8 +126,18 @@ public final class BackupFile {
          * @param action what to do about it
          */
         UnusableBackupException(String reason, String action) {
+            this(reason, action, false);
+        }
+
+        private UnusableBackupException(String reason, String action, boolean newer) {
             super(reason);
             this.action = action;
+            this.newer = newer;
+        }
+
+        /** Tells whether the file may well be sound, for a newer program. */
+        public boolean isNewer() {
+            return newer;
         }
 
         /** Returns what to do about it. */

@@ -1,10 +1,13 @@
 package dev.roster.server.cluster;
 
 import dev.roster.server.cluster.ClusterView.ClusterMember;
+import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.BackupReader.BackupHeader;
 import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Lease;
+import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -13,8 +16,11 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Makes backups: the whole state at one revision that shows all that was acknowledged before. */
@@ -69,6 +75,30 @@ public final class Backups {
         /** Returns the revision that it shows. */
         public long revision() {
             return header.revision().value();
+        }
+
+        /** Returns when it was begun. */
+        public Instant time() {
+            return header.time();
+        }
+
+        /**
+         * Shows the leases and keys that belong into it, from the store and not from what was written.
+         *
+         * @throws dev.roster.server.store.StoreException.RevisionCompactedException as {@link #writeTo} does
+         */
+        public void show(BackupReader.Sink sink) {
+            Set<LeaseId> known = new HashSet<>(Set.of(LeaseId.NONE));
+            for (Lease lease : leases) {
+                known.add(lease.id());
+                sink.lease(lease.id(), lease.ttl());
+            }
+            view.scan(KeyRange.ALL, key -> {
+                if (known.contains(key.lease()) && !key.key().startsWith(Restoration.AREA)) {
+                    sink.key(key);
+                }
+                return true;
+            });
         }
 
         /**

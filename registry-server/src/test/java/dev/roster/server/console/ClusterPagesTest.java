@@ -18,7 +18,7 @@ class ClusterPagesTest extends ConsoleTest {
         browser.signIn(user("cluster-reader", "reader")).open("/console/cluster");
 
         assertThat(shown()).contains("1 of 1 voting member answers. If it fails, Roster stops.", "Leads", "Overdue")
-                .doesNotContain("Add a member", "Back up", "Restore", "has not told");
+                .doesNotContain("Add a member", "Back up", "Download", "Restore", "has not told");
         for (String page : List.of("backup", "restore", "leases", "members?do=add")) {
             browser.open("/console/cluster/" + page);
             assertThat(browser.status()).as(page).isEqualTo(403);
@@ -56,7 +56,7 @@ class ClusterPagesTest extends ConsoleTest {
     @Test
     void restoresABackupAfterSayingWhatItHolds() throws Exception {
         signInAsAdmin().open("/console/cluster");
-        byte[] backup = Downloads.save(browser, "Back up now");
+        byte[] backup = Downloads.save(browser, "Download a backup");
         publish("later", "a: 1\n");
         await().atMost(PATIENCE).untilAsserted(
                 () -> assertThat(browser.open("/console/cluster").select("#backups").text())
@@ -78,7 +78,7 @@ class ClusterPagesTest extends ConsoleTest {
     @Test
     void restoresNoOtherFileThanTheOneThatWasShown() throws Exception {
         signInAsAdmin().open("/console/cluster");
-        byte[] backup = Downloads.save(browser, "Back up now");
+        byte[] backup = Downloads.save(browser, "Download a backup");
         upload(backup);
         Browser first = browser;
         browser = newBrowser().signIn(user("newer-admin", "admin"));

@@ -82,7 +82,7 @@ final class RestoreRun {
     }
 
     /** Puts what is read into contents that nobody sees yet. */
-    private record Loader(Contents contents, Contents present) implements BackupReader.Sink {
+    record Loader(Contents contents, Contents present) implements BackupReader.Sink {
         @Override
         public void lease(LeaseId id, Duration ttl) {
             contents.leases.add(new Lease(id, ttl));

@@ -48,7 +48,8 @@ class OddRequestsTest extends ServerTest {
             "wait", "PT0S", "confirm", "replace-everything", "token", "odd");
 
     private static final List<String> WITHOUT_INPUT = List.of("POST /api/v1/secret-master-key/rotation",
-            "POST /api/v1/cluster/leases/release", "GET /api/v1/cluster/backup", "GET /api/v1/audit/verification");
+            "POST /api/v1/cluster/leases/release", "GET /api/v1/cluster/backup", "GET /api/v1/audit/verification",
+            "POST /api/v1/cluster/backups");
 
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 

@@ -1,0 +1,53 @@
+package dev.roster.server.backup;
+
+import dev.roster.server.backup.KeptBackup.Condition;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Counts backups. All are 0 on a server that keeps none. May be used by any thread. */
+public final class BackupMetrics {
+    private final Counter verified;
+    private final Counter failed;
+    private volatile @Nullable BackupKeeper keeper;
+
+    /** Registers them. */
+    public BackupMetrics(MeterRegistry meters) {
+        verified = runs("verified", meters);
+        failed = runs("failed", meters);
+        gauge("roster.backup.overdue", known -> known.overdue().toSeconds()).baseUnit("seconds")
+                .description("For how long a verified backup has been owed by the schedule").register(meters);
+        for (Condition condition : Condition.values()) {
+            gauge("roster.backup.kept", known -> known.own().stock().count(condition)).tag("state", condition.label())
+                    .description("Backups of this cluster in the storage").register(meters);
+        }
+    }
+
+    private static Counter runs(String outcome, MeterRegistry meters) {
+        return Counter.builder("roster.backup.runs").tag("outcome", outcome)
+                .description("Attempts of this member to take a backup into the storage").register(meters);
+    }
+
+    private Gauge.Builder<Supplier<Number>> gauge(String name, ToLongFunction<BackupKeeper> value) {
+        return Gauge.builder(name, () -> {
+            BackupKeeper known = keeper;
+            return known == null ? 0 : value.applyAsLong(known);
+        });
+    }
+
+    /** Shows from now on what a keeper knows. */
+    public void watch(BackupKeeper watched) {
+        keeper = watched;
+    }
+
+    void countVerified() {
+        verified.increment();
+    }
+
+    void countFailed() {
+        failed.increment();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.roster.server.backup.s3;
+
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
+
+/**
+ * Signs requests and sends them. Bodies are streamed both ways, and a request fails when no byte has moved for the timeout, however
+ * long it takes in all. Redirects are not followed. For one thread.
+ */
+final class S3Calls {
+    private static final int ATTEMPTS = 3;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int MAX_REFUSAL_BYTES = 64 * 1024;
+
+    private final Bucket bucket;
+    private final S3Credentials.Source credentials;
+    private final HttpClient client;
+    private final Duration timeout;
+    private final InstantSource clock;
+    private final AtomicLong moved = new AtomicLong();
+
+    S3Calls(Bucket bucket, S3Credentials.Source credentials, HttpClient client, Duration timeout, InstantSource clock) {
+        this.bucket = bucket;
+        this.credentials = credentials;
+        this.client = client;
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    /** Where the body of an answer goes; it is opened anew for each attempt. */
+    @FunctionalInterface
+    interface Target {
+        OutputStream open() throws IOException;
+    }
+
+    /** The service has answered, and not with success. */
+    static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final String code;
+
+        RefusedException(String message, String code) {
+            super(message);
+            this.code = code;
+        }
+
+        /** Returns what S3 calls the error, empty if it does not say. */
+        String code() {
+            return code;
+        }
+    }
+
+    /**
+     * Makes a request, again if the service says that the fault is its own.
+     *
+     * @param body null for none
+     * @param maxBytes it fails if the answer has more
+     */
+    void call(SdkHttpMethod method, URI uri, @Nullable Path body, Target target, long maxBytes) throws IOException {
+        for (int attempt = 1;; attempt++) {
+            ByteArrayOutputStream refusal = new ByteArrayOutputStream();
+            HttpResponse<Long> answer;
+            try (OutputStream output = target.open();
+                    InputStream input = body == null ? null : Files.newInputStream(body)) {
+                answer = await(client.sendAsync(request(method, uri, body, input),
+                        head -> head.statusCode() / 100 == 2
+                                ? new BoundedBody(output, maxBytes, moved)
+                                : new BoundedBody(refusal, MAX_REFUSAL_BYTES, moved)));
+            }
+            int status = answer.statusCode();
+            if (status / 100 == 2) {
+                return;
+            }
+            if (attempt == ATTEMPTS || (status < 500 && status != 429)) {
+                throw refused(answer, refusal.toByteArray());
+            }
+            pause(PAUSE.multipliedBy((long) attempt * attempt));
+        }
+    }
+
+    private HttpRequest request(SdkHttpMethod method, URI uri, @Nullable Path body, @Nullable InputStream input)
+            throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).version(HttpClient.Version.HTTP_1_1)
+                .method(method.name(), body == null || input == null
+                        ? BodyPublishers.noBody()
+                        : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> counting(input)),
+                                Files.size(body)));
+        sign(method, uri, body).forEachHeader((name, values) -> {
+            if (!name.equalsIgnoreCase("Host")) {
+                values.forEach(value -> request.header(name, value));
+            }
+        });
+        return request.build();
+    }
+
+    private SdkHttpRequest sign(SdkHttpMethod method, URI uri, @Nullable Path body) throws IOException {
+        S3Credentials given = credentials.get();
+        String token = given.sessionToken();
+        AwsCredentialsIdentity identity = token == null
+                ? AwsCredentialsIdentity.create(given.accessKeyId(), given.secretAccessKey())
+                : AwsSessionCredentialsIdentity.create(given.accessKeyId(), given.secretAccessKey(), token);
+        SdkHttpRequest.Builder plain = SdkHttpRequest.builder().method(method).uri(uri);
+        if (body != null) {
+            // Buckets with an object lock take nothing without it.
+            plain.putHeader("Content-MD5", md5(body)).putHeader("Content-Type", "application/octet-stream");
+        }
+        try (InputStream payload = body == null ? InputStream.nullInputStream() : Files.newInputStream(body)) {
+            return AwsV4HttpSigner.create().sign(signing -> signing.identity(identity).request(plain.build())
+                    .payload(() -> payload).putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4HttpSigner.REGION_NAME, bucket.region())
+                    .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                    .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)
+                    .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock.withZone(ZoneOffset.UTC))).request();
+        }
+    }
+
+    private static String md5(Path file) throws IOException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("MD5");
+            Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return Base64.getEncoder().encodeToString(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException("This Java has no MD5, by which S3 checks what it is sent", e);
+        }
+    }
+
+    private InputStream counting(InputStream input) {
+        return new FilterInputStream(input) {
+            @Override
+            public int read(byte[] bytes, int from, int length) throws IOException {
+                moved.incrementAndGet();
+                return super.read(bytes, from, length);
+            }
+        };
+    }
+
+    private HttpResponse<Long> await(CompletableFuture<HttpResponse<Long>> answer) throws IOException {
+        try {
+            while (true) {
+                long before = moved.get();
+                try {
+                    return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (moved.get() == before) {
+                        throw new IOException(bucket.endpoint() + " has been silent for " + timeout.toSeconds() + " s",
+                                e);
+                    }
+                }
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(bucket.endpoint() + " " + why(Objects.requireNonNullElse(e.getCause(), e)), e);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private static String why(Throwable failure) {
+        Throwable root = failure;
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            root = cause;
+        }
+        return switch (failure) {
+            case SSLHandshakeException _ -> "has no certificate that is trusted for its name: " + root.getMessage()
+                    + ". Name the file with the certificate of its authority";
+            case ConnectException _ -> root instanceof UnresolvedAddressException
+                    ? "is not found by its name"
+                    : "takes no connection";
+            default -> "has not answered in full: " + Objects.requireNonNullElse(root.getMessage(), root.toString());
+        };
+    }
+
+    /** Takes only code and message of the answer: its other parts may repeat the request, with the session token. */
+    private RefusedException refused(HttpResponse<Long> answer, byte[] body) {
+        Map<String, String> error = S3Answers.error(body);
+        String code = error.getOrDefault("Code", "");
+        String region = answer.headers().firstValue("x-amz-bucket-region")
+                .filter(other -> !other.equals(bucket.region()))
+                .map(other -> " (the bucket is in the region " + other + ", not in " + bucket.region() + ")")
+                .orElse("");
+        String said = (code + (error.containsKey("Message") ? ": " + error.get("Message") : "") + region)
+                .replaceAll("\\p{Cntrl}", " ");
+        return new RefusedException("%s answered %d to %s in the bucket %s%s".formatted(bucket.endpoint(),
+                answer.statusCode(), answer.request().method(), bucket.name(),
+                said.isEmpty() ? "" : ", " + said.substring(0, Math.min(said.length(), 400)).strip()), code);
+    }
+
+    private static void pause(Duration pause) throws IOException {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static IOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("The process is stopping");
+    }
+}

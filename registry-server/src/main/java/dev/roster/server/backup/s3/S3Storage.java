@@ -1,0 +1,87 @@
+package dev.roster.server.backup.s3;
+
+import dev.roster.server.backup.Storage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import software.amazon.awssdk.http.SdkHttpMethod;
+
+/** The objects right under a prefix of a bucket. An object is sent by one request, so S3 shows all of it or nothing. For one thread. */
+public final class S3Storage implements Storage {
+
+    /** A thousand objects with the longest keys take less. */
+    private static final int MAX_ANSWER_BYTES = 4 << 20;
+
+    private static final int MAX_PAGES = 1000;
+
+    private final Bucket bucket;
+    private final S3Calls calls;
+
+    /**
+     * Sends nothing yet.
+     *
+     * @param client says whom to trust
+     * @param timeout longest that a request may make no progress
+     * @param clock dates signatures
+     */
+    public S3Storage(Bucket bucket, S3Credentials.Source credentials, HttpClient client, Duration timeout,
+            InstantSource clock) {
+        this.bucket = bucket;
+        this.calls = new S3Calls(bucket, credentials, client, timeout, clock);
+    }
+
+    @Override
+    public String location() {
+        return bucket.location();
+    }
+
+    @Override
+    public List<StoredFile> list(String prefix) throws IOException {
+        List<StoredFile> files = new ArrayList<>();
+        String token = null;
+        for (int pages = 0; pages < MAX_PAGES && files.size() <= MAX_FILES; pages++) {
+            ByteArrayOutputStream xml = new ByteArrayOutputStream();
+            calls.call(SdkHttpMethod.GET, bucket.page(prefix, token), null, () -> xml, MAX_ANSWER_BYTES);
+            S3Answers.Page page = S3Answers.page(xml.toByteArray());
+            page.objects().stream().filter(object -> object.name().startsWith(bucket.prefix()))
+                    .forEach(object -> files.add(new StoredFile(object.name().substring(bucket.prefix().length()),
+                            object.bytes(), object.written())));
+            token = page.next();
+            if (token == null) {
+                return files;
+            }
+        }
+        throw new IOException("The listing of " + location() + " does not end within " + MAX_PAGES + " pages and "
+                + MAX_FILES + " objects. Take another prefix");
+    }
+
+    @Override
+    public void put(String name, Path source) throws IOException {
+        calls.call(SdkHttpMethod.PUT, bucket.object(name), source, OutputStream::nullOutputStream, MAX_ANSWER_BYTES);
+    }
+
+    @Override
+    public void get(String name, Path target, long maxBytes) throws IOException {
+        calls.call(SdkHttpMethod.GET, bucket.object(name), null, () -> Files.newOutputStream(target), maxBytes);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        try {
+            calls.call(SdkHttpMethod.DELETE, bucket.object(name), null, OutputStream::nullOutputStream,
+                    MAX_ANSWER_BYTES);
+        } catch (S3Calls.RefusedException e) {
+            // Amazon says nothing of an object that is not there; others do.
+            if (!e.code().equals("NoSuchKey")) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.backup.Archive;
+import dev.roster.server.backup.BackupKeeper;
+import dev.roster.server.backup.BackupMetrics;
+import dev.roster.server.backup.BackupRunner;
+import dev.roster.server.backup.Disk;
+import dev.roster.server.backup.FolderStorage;
+import dev.roster.server.backup.Storage;
+import dev.roster.server.backup.Workbench;
+import dev.roster.server.cluster.Backups;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.RestoreSeed;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.settings.BackupPlace;
+import dev.roster.server.settings.BackupProperties;
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.store.state.Replicator;
+import dev.roster.server.store.state.ScratchStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Backups that the cluster takes and keeps by itself. Without a place for them there is nothing but their metrics. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(BackupProperties.class)
+class ScheduledBackupConfiguration {
+
+    /** What stays free on the disk of a member, beside room for a snapshot: twice what it needs to take new data. */
+    private static final long RESERVE_BYTES = 256L << 20;
+
+    @Bean
+    BackupMetrics backupMetrics(MeterRegistry meters) {
+        return new BackupMetrics(meters);
+    }
+
+    @Bean
+    @Conditional(HasPlace.class)
+    BackupKeeper backupKeeper(BackupProperties properties, DataDirectory data, Backups backups, Replicator replicator,
+            ClusterView cluster, Peers peers, AuditLog audit, BackupMetrics metrics, InstantSource clock) {
+        LongSupplier stateBytes = replicator.stateMachine()::bytes;
+        Disk disk = Disk.sparing(data.path(), () -> RESERVE_BYTES + stateBytes.getAsLong());
+        Path scratch = data.scratch("backups");
+        Workbench bench = new Workbench(scratch, disk, ScratchStore::restore);
+        Storage storage = storage(properties, disk, clock);
+        if (storage instanceof FolderStorage
+                && Path.of(storage.location()).startsWith(Objects.requireNonNull(scratch.getParent()))) {
+            throw new StartRefusedException(
+                    "roster.backup.to is " + storage.location() + ", which every start empties.",
+                    "Name another folder, best on another disk.");
+        }
+        BackupKeeper keeper = new BackupKeeper(properties.plan(), new Archive(storage, bench),
+                new BackupRunner(backups, stateBytes, bench, audit, metrics, clock), cluster, peers, clock);
+        keeper.open();
+        metrics.watch(keeper);
+        return keeper;
+    }
+
+    private static Storage storage(BackupProperties properties, Disk disk, InstantSource clock) {
+        try {
+            return new BackupPlace(properties.s3(), System.getenv(),
+                    name -> name.equals("to") ? "roster.backup.to" : "roster.backup.s3." + name)
+                    .open(Objects.requireNonNull(properties.to()), disk, clock);
+        } catch (IllegalArgumentException e) {
+            throw new StartRefusedException(Archive.explain(e), "Correct that; docs/operating/backup.md has examples.");
+        }
+    }
+
+    /** A member does not back up the empty store that it is about to restore into, and does not wait for a storage to stop. */
+    @Bean
+    @Conditional(HasPlace.class)
+    Rounds backupRounds(BackupKeeper keeper, RestoreSeed seed) {
+        return new Rounds(new Ticker("backups", () -> {
+            if (seed.isSettled()) {
+                keeper.round();
+            }
+        }, Duration.ofSeconds(1)));
+    }
+
+    /** Keeps Spring from seeing the ticker, for whose round it would wait. It is interrupted instead, before the store closes. */
+    record Rounds(Ticker ticker) implements AutoCloseable {
+        @Override
+        public void close() {
+            ticker.close();
+        }
+    }
+
+    /** Holds if {@code roster.backup.to} says something. */
+    static final class HasPlace implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !context.getEnvironment().getProperty("roster.backup.to", "").isBlank();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.backup.Archive;
+import dev.roster.server.backup.Disk;
+import dev.roster.server.backup.Workbench;
+import dev.roster.server.settings.BackupPlace;
+import dev.roster.server.settings.BackupProperties;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** A storage of backups, as commands reach it by their options. Secrets are no options: others can read a command line. */
+final class BackupStorageOptions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    @Option(names = "--s3-endpoint", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The service of the bucket; Amazon's if none is given.")
+    private @Nullable String endpoint;
+
+    @Option(names = "--s3-region", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "Its region; that of AWS_REGION, or us-east-1, if none is given.")
+    private @Nullable String region;
+
+    @Option(names = "--s3-path-style", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", scope = ScopeType.INHERIT, description = "Name the bucket in the path, not in the host; true with --s3-endpoint.")
+    private @Nullable Boolean pathStyle;
+
+    @Option(names = "--s3-ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Certificates in PEM of the authorities to trust with the service.")
+    private @Nullable Path caFile;
+
+    @Option(names = "--s3-credentials-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "As ~/.aws/credentials, in place of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+    private @Nullable Path credentialsFile;
+
+    /**
+     * Returns the backups in a place.
+     *
+     * @param option by which the place is named
+     */
+    Archive open(String option, @Nullable String place, Workbench bench) throws OperatorCommand.Refused {
+        if (place == null || place.isBlank()) {
+            throw new OperatorCommand.Refused(
+                    "Say where the backups are: " + option + "=FOLDER or " + option + "=s3://bucket/prefix.");
+        }
+        try {
+            BackupProperties.S3 s3 = new BackupProperties.S3(endpoint, region, pathStyle, caFile, TIMEOUT,
+                    credentialsFile,
+                    null, null, null);
+            return new Archive(new BackupPlace(s3, System.getenv(), name -> name.equals("to") ? option : "--s3-" + name)
+                    .open(place, Disk.UNGUARDED, InstantSource.system()), bench);
+        } catch (IllegalArgumentException e) {
+            throw new OperatorCommand.Refused(Archive.explain(e));
+        }
+    }
+}
