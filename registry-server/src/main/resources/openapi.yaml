@@ -5048,6 +5048,60 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/datacenters:
+    get:
+      operationId: listDataCenters
+      tags: [cluster]
+      summary: The links to other data centers
+      description: Whom this cluster follows, who follows it, and how the links are. Needs no leader. Role reader.
+      responses:
+        '200':
+          description: All links
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DataCenters'}
+              example:
+                name: west
+                follows: []
+                followers:
+                  - {name: east, state: broken, since: '2026-01-31T12:00:00Z', silent: PT42S, lag: PT42.018S}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/datacenters/changes:
+    post:
+      operationId: followDataCenter
+      tags: [cluster]
+      summary: What has changed, for a data center that follows this one
+      description: >-
+        Clusters ask this of one another. It waits for up to a second if nothing has changed. Where the changes since the position cannot be
+        told, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Role reader.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FollowRequest'}
+            example: {follower: east, services: [default]}
+      responses:
+        '200':
+          description: Changes, a part of a snapshot, or nothing new
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FollowedChanges'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/backup/inspection:
     post:
       operationId: inspectBackup
@@ -8772,6 +8826,133 @@ components:
         maxStateBytes: {type: integer, format: int64, description: The size of the state from which it refuses new data}
         streams: {type: integer, format: int64, description: Open streams of changes}
         maxStreams: {type: integer, format: int64}
+
+    DataCenters:
+      type: object
+      required: [follows, followers]
+      properties:
+        name: {type: string, description: 'What the others call this one, absent if it has no name'}
+        follows: {type: array, items: {$ref: '#/components/schemas/FollowedDataCenter'}, description: 'Those that it follows, in the configured order of failover'}
+        followers: {type: array, items: {$ref: '#/components/schemas/DataCenterLink'}, description: 'Those that may follow it, ordered by name'}
+
+    DataCenterLink:
+      type: object
+      required: [name, state, silent]
+      properties:
+        name: {type: string, description: 'Name of the other one'}
+        state: {$ref: '#/components/schemas/DataCenterLinkState', description: 'Whether it works'}
+        since: {type: string, format: date-time, description: 'Since when it is so, by the clock of this cluster; absent while it is connecting'}
+        silent: {type: string, format: duration, description: 'For how long nothing was heard of the other one'}
+        lag: {type: string, format: duration, description: 'How old the newest state that the follower has is at most, absent if that is not known yet'}
+        problem: {type: string, description: 'Why the other one cannot be followed, wholly or in part; absent if it can or nobody knows'}
+
+    FollowedDataCenter:
+      type: object
+      required: [link, services, instances, failoverCount, failovers, promotions]
+      properties:
+        link: {$ref: '#/components/schemas/DataCenterLink', description: 'How the link to it is'}
+        revision: {type: integer, format: int64, description: 'Its revision that is stored here, absent while there is none or a snapshot is being taken'}
+        services: {type: object, additionalProperties: {type: string}, description: 'The namespace here for each of its namespaces whose services are followed'}
+        instances: {type: integer, format: int64, description: 'How many of its healthy instances are known here'}
+        failoverCount: {type: integer, format: int64, description: 'How many services are served by it now'}
+        failovers: {type: array, items: {$ref: '#/components/schemas/ServiceFailover'}, description: 'The first 100 of them, by namespace and name'}
+        promotions: {type: array, items: {$ref: '#/components/schemas/ConfigPromotion'}, description: 'Its namespaces whose configuration is followed'}
+
+    ServiceFailover:
+      type: object
+      required: [namespace, service, since]
+      properties:
+        namespace: {type: string, description: 'Its namespace here'}
+        service: {type: string, description: 'Its name'}
+        since: {type: string, format: date-time, description: 'Since when that data center serves it'}
+
+    ConfigPromotion:
+      type: object
+      required: [from, namespace, waiting, held]
+      properties:
+        from: {type: string, description: 'The namespace there'}
+        namespace: {type: string, description: 'The namespace here'}
+        changeSet: {type: integer, format: int64, description: 'Id of the change set that is under way, absent if none is'}
+        waiting: {type: integer, format: int32, description: 'How many items have a version that is in no change set yet, those that are held included'}
+        held: {type: object, additionalProperties: {type: string}, description: 'The first 100 items that cannot be proposed, by name, each with the reason'}
+
+    FollowRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        follower: {type: string, description: 'Name of the data center that asks; needed'}
+        services: {type: array, items: {type: string}, description: 'Namespaces whose instances are wanted, at most 100; absent means none'}
+        configs: {type: array, items: {type: string}, description: 'Namespaces whose items are wanted, at most 100; absent means none'}
+        position: {$ref: '#/components/schemas/FollowPosition', description: 'That of the answer before; absent asks for a snapshot'}
+        lag: {type: string, format: duration, description: 'How far behind the follower is, absent if it does not know yet'}
+
+    FollowPosition:
+      type: object
+      required: [history, revision]
+      properties:
+        history: {type: string, description: 'Names the cluster whose revision it is, and what the follower may read of it'}
+        revision: {type: integer, format: int64, description: 'The revision up to which everything was told, or that of the snapshot which is being told'}
+        after: {type: string, description: 'Where the snapshot goes on, absent unless one is being told'}
+
+    FollowedChanges:
+      type: object
+      required: [datacenter, position, snapshot, current, waited, instances, items, refused]
+      properties:
+        datacenter: {type: string, description: 'Name of the data center that answers'}
+        position: {$ref: '#/components/schemas/FollowPosition', description: 'What to ask with next'}
+        snapshot: {type: boolean, description: 'Whether it is a part of a snapshot; what no part of that revision names is gone'}
+        current: {type: boolean, description: 'Whether nothing is left to tell of what was acknowledged when the wait ended'}
+        waited: {type: string, format: duration, description: 'For how long the request waited for a change'}
+        instances: {type: array, items: {$ref: '#/components/schemas/FollowedInstance'}, description: 'Instances as they are at the position'}
+        items: {type: array, items: {$ref: '#/components/schemas/FollowedItem'}, description: 'Items as they are at the position'}
+        refused: {type: array, items: {type: string}, description: 'What the follower has asked for and may not read, each as `services/<namespace>` or `configs/<namespace>`'}
+
+    FollowedInstance:
+      type: object
+      required: [namespace, service, id]
+      properties:
+        namespace: {type: string, description: 'Namespace of its service there'}
+        service: {type: string, description: 'Name of its service'}
+        id: {type: string, description: 'Its id there'}
+        offer: {$ref: '#/components/schemas/InstanceOffer', description: 'How it is called, absent if it is gone or not healthy'}
+
+    InstanceOffer:
+      type: object
+      required: [host, port, secure, ports, warning, tags, weight, metadata]
+      properties:
+        host: {type: string, description: 'IP address or DNS name'}
+        port: {type: integer, format: int32, description: 'Main TCP port'}
+        secure: {type: boolean, description: 'Whether consumers use TLS on the main port'}
+        ports: {type: object, additionalProperties: {type: integer, format: int32}, description: 'Further ports by name'}
+        warning: {type: boolean, description: 'Whether its status is `warning` rather than `up`'}
+        zone: {type: string, description: 'Failure domain, absent if there is none'}
+        cluster: {type: string, description: 'Group of instances within the service, absent if there is none'}
+        version: {type: string, description: 'What it runs, absent if it does not say'}
+        tags: {type: array, items: {type: string}, description: 'Free words'}
+        weight: {type: number, format: double, description: 'Share of the traffic beside the others'''}
+        metadata: {type: object, additionalProperties: {type: string}, description: 'Free text by name'}
+
+    FollowedItem:
+      type: object
+      required: [namespace, name]
+      properties:
+        namespace: {type: string, description: 'Its namespace there'}
+        name: {type: string, description: 'Its name'}
+        offer: {$ref: '#/components/schemas/ItemOffer', description: 'Its current version, absent if it is deleted'}
+
+    ItemOffer:
+      type: object
+      required: [version, format, content, publishedBy]
+      properties:
+        version: {type: integer, format: int64, description: 'Its number where it was published'}
+        format: {type: string, description: 'How it is written, such as `yaml`'}
+        content: {type: string, description: 'The document, with a mask in place of each secret'}
+        comment: {type: string, description: 'Why it was published, absent if not said'}
+        publishedBy: {type: string, description: 'Name of the user who did'}
+
+    DataCenterLinkState:
+      type: string
+      enum: [connecting, connected, broken]
 
     BackupContents:
       type: object

@@ -214,6 +214,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void federationJoinsFeaturesWithOtherClusters() {
+        check(classes().that().resideInAPackage(in("federation")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("federation"), in("store"), in("argument"), in("security"),
+                        in("cluster"), in("registry"), in("config.."), "dev.roster.api.federation", "javax.net.ssl..",
+                        "io.micrometer.core..", "tools.jackson.."))
+                .because("features must not know that there are other data centers, and it is a client of their API"));
+    }
+
+    @Test
     void theOverviewJoinsFeaturesAndKnowsNoHttp() {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),

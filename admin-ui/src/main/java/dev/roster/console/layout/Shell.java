@@ -64,7 +64,7 @@ public final class Shell {
         /** Who may do what. */
         ACCESS("r", true), APPLICATIONS("p", true),
         /** Roster as a whole. */
-        CLUSTER("m", false), AUDIT("a", false), NAMESPACES("n", false),
+        CLUSTER("m", false), DATACENTERS("d", false), AUDIT("a", false), NAMESPACES("n", false),
         /** Those who call it. */
         TOKENS("t", false), USERS("u", false), GROUPS("e", false),
         /** Without an entry. */
@@ -159,7 +159,7 @@ public final class Shell {
             case COORDINATION -> sees(Kind.KEYS);
             case KEYS -> sees(Kind.KV);
             case RULES -> mayHere(Role.READER);
-            case CLUSTER -> may(Role.READER);
+            case CLUSTER, DATACENTERS -> may(Role.READER);
             case ACCESS, APPLICATIONS -> mayHere(Role.ADMIN);
             case AUDIT, USERS, GROUPS -> may(Role.ADMIN);
             case SEARCH, ACCOUNT, NONE -> false;

@@ -102,6 +102,9 @@ import dev.roster.api.coordination.QueueTaken;
 import dev.roster.api.coordination.SessionRequest;
 import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
+import dev.roster.api.federation.DataCenters;
+import dev.roster.api.federation.FollowRequest;
+import dev.roster.api.federation.FollowedChanges;
 import dev.roster.api.kv.KeyLease;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTransactionRequest;
@@ -225,6 +228,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
             SignOfLife.class, ClusterUsage.class, BackupContents.class, BackupStatus.class,
+            DataCenters.class, FollowRequest.class, FollowedChanges.class,
             KeyListing.class, KeyTrees.class, KeyWritten.class, KeysDeleted.class, KeyLease.class,
             KeyTransactionRequest.class, KeyTransactionResult.class,
             AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,

@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
@@ -16,6 +17,11 @@ public final class ConfigChanges {
     /** Returns what to follow to learn all changes of an item: its versions, which carry the content. */
     public static KeyRange range(ItemKey item) {
         return ConfigKeys.versions(item);
+    }
+
+    /** Returns what to follow to learn all changes of the items of a namespace. */
+    public static KeyRange range(NamespaceName namespace) {
+        return ConfigKeys.versions(namespace);
     }
 
     /**

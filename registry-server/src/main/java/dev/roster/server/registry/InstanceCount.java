@@ -46,7 +46,8 @@ final class InstanceCount {
     boolean isFull(ServiceKey service, ReadView view, int most) {
         KeyRange range = RegistryKeys.instances(service);
         Count known = counts.get(range);
-        return (known == null || !known.leavesRoom(view, most, clock.instant())) && count(range, view, LARGE) >= most;
+        return (known == null || !known.leavesRoom(view, most, clock.instant()))
+                && count(range, view, LARGE, most) >= most;
     }
 
     /** Tells whether a namespace had so many instances a moment ago, definitions included. */
@@ -57,12 +58,16 @@ final class InstanceCount {
         if (known != null && (known.isYoungerThan(BELIEVED, now) || known.leavesRoom(view, most, now))) {
             return known.instances() >= most;
         }
-        return count(range, view, 1) >= most;
+        return count(range, view, 1, most) >= most;
     }
 
     /** @param least the smallest number that is remembered: whoever asks for many names that do not exist fills nothing */
-    private long count(KeyRange range, ReadView view, int least) {
+    private long count(KeyRange range, ReadView view, int least, int most) {
         long counted = view.count(range);
+        if (counted >= most) {
+            // Stand-ins must not keep out the instance that would replace them.
+            counted -= StandIns.count(view, range);
+        }
         if (counted < least) {
             counts.remove(range);
             return counted;

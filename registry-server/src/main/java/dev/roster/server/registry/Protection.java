@@ -13,11 +13,14 @@ import java.util.Collection;
  */
 public record Protection(double threshold, int healthy, int serving) {
 
-    /** Counts the instances of a service. */
+    /** Counts the instances of a service. Those of another data center say nothing about the checks here. */
     public static Protection of(ServiceDefinition definition, Collection<RegisteredInstance> instances) {
         int healthy = 0;
         int serving = 0;
         for (RegisteredInstance instance : instances) {
+            if (StandIns.isStandIn(instance)) {
+                continue;
+            }
             InstanceStatus status = instance.status();
             healthy += status.isHealthy() ? 1 : 0;
             serving += status.isMeantToServe() ? 1 : 0;

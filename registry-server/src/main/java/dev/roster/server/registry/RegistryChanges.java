@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredService.DefinedService;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -25,6 +26,11 @@ public final class RegistryChanges {
     /** Returns what to follow to learn all changes of all services. */
     public static KeyRange everything() {
         return RegistryKeys.all();
+    }
+
+    /** Returns which service a key of {@link #everything} is of. */
+    public static ServiceKey service(Key key) {
+        return RegistryKeys.service(key);
     }
 
     /** Returns what a change of a key means for a service, empty if the key is not that of a definition. */

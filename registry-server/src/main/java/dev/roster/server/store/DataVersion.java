@@ -24,8 +24,11 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Came with the clients of Eureka and Consul: the origin of an instance, Consul's keys, and namespaces that follow Git. */
     public static final DataVersion ORIGINS = new DataVersion(4);
 
+    /** Came with other data centers: what is copied from them, the instances that stand in for them, and the state of the links. */
+    public static final DataVersion FEDERATION = new DataVersion(5);
+
     /** What this program knows. */
-    public static final DataVersion NEWEST = ORIGINS;
+    public static final DataVersion NEWEST = FEDERATION;
 
     public DataVersion {
         if (number < 1) {

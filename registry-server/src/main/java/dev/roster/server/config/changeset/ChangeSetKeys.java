@@ -26,6 +26,10 @@ final class ChangeSetKeys {
         return new KeyRange(Key.of(SET + namespace + '/'), set(new ChangeSetKey(namespace, before)));
     }
 
+    static KeyRange sets(NamespaceName namespace) {
+        return KeyRange.prefix(SET + namespace + '/');
+    }
+
     static Key open(ChangeSetKey key) {
         return Key.of(OPEN + path(key));
     }

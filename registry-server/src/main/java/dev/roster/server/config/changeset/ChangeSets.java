@@ -202,7 +202,7 @@ public final class ChangeSets {
     }
 
     /** Adds a draft in the name of who has changed the change set last. */
-    private ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
+    ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
         if (change instanceof ItemChange.Publish publish) {
             publish.publication().requireAllowed(change.item(), new DocumentChecks(view));
         }
@@ -247,7 +247,7 @@ public final class ChangeSets {
         });
     }
 
-    private Txn creation(ReadView view, ChangeSet set, List<ChangeSetUpdate> drafts) {
+    Txn creation(ReadView view, ChangeSet set, List<ChangeSetUpdate> drafts) {
         ChangeSetKey key = set.key();
         Key last = ChangeSetKeys.last(key.namespace());
         Optional<KeyValue> seen = view.find(last);

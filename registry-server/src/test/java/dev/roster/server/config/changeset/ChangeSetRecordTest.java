@@ -29,7 +29,8 @@ class ChangeSetRecordTest {
     private static final ChangeSetKey KEY = new ChangeSetKey(NamespaceName.DEFAULT, 300);
     private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
     private static final ItemName A = new ItemName("a");
-    private static final ChangeSet SET = new ChangeSet(KEY, 7, new About("title", "more"), Status.SCHEDULED, "ann", NOON,
+    private static final ChangeSet SET = new ChangeSet(KEY, 7, new About("title", "more"), Status.SCHEDULED, "ann",
+            NOON,
             "bob", NOON,
             List.of(new DraftEntry(A, DraftEntry.Action.PUBLISH, 3, DocumentFormat.YAML, null, "why", 5, "ann", NOON),
                     new DraftEntry(new ItemName("b"), DraftEntry.Action.ROLL_BACK, 3, null, 2L, null, 0, "ann", NOON)),

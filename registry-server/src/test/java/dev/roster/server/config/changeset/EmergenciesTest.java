@@ -94,8 +94,9 @@ class EmergenciesTest {
         publish(ADMIN, 0, REASON);
 
         assertThat(releases.getRelease(EDITOR, ORDERS).entry().version()).isEqualTo(1);
-        assertThat(output).contains("WARN").contains("the-admin has published version 1 of shop/orders without the review that"
-                + " the namespace asks for: Payments are down");
+        assertThat(output).contains("WARN")
+                .contains("the-admin has published version 1 of shop/orders without the review that"
+                        + " the namespace asks for: Payments are down");
         assertThat(act.action()).isEqualTo("config.publish-emergency");
         assertThat(act.allowedBy()).isEqualTo("admin everywhere");
         assertThat(act.changes()).anySatisfy(change -> assertThat(change.after()).contains(REASON));
@@ -120,7 +121,8 @@ class EmergenciesTest {
         assertThat(Objects.requireNonNull(reviewed.review()))
                 .isEqualTo(new Emergencies.Review("the-editor", "fine", local.clock.instant()));
         assertThat(waiting()).extracting(Unreviewed::version).containsExactly(2L);
-        assertThat(emergencies.between(EDITOR, ORDERS, 1, 2)).as("both stay in the history").hasSize(2).contains(reviewed);
+        assertThat(emergencies.between(EDITOR, ORDERS, 1, 2)).as("both stay in the history").hasSize(2)
+                .contains(reviewed);
         assertThat(emergencies.between(EDITOR, ORDERS, 2, 2)).hasSize(1);
         assertThatExceptionOfType(NothingToReviewException.class)
                 .isThrownBy(() -> emergencies.review(EDITOR, ORDERS, 1, null));
@@ -137,9 +139,10 @@ class EmergenciesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "  ", "two\nlines", "a\u2028b", "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"
-            + "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"
-            + "xxxxxxxxxxxxxxxxxxxx"})
+    @ValueSource(strings = {"", "  ", "two\nlines", "a\u2028b",
+            "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"
+                    + "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"
+                    + "xxxxxxxxxxxxxxxxxxxx"})
     void asksForAReason(String reason) {
         assertThatExceptionOfType(InvalidArgumentException.class).isThrownBy(() -> publish(ADMIN, 0, reason))
                 .satisfies(e -> assertThat(e.field()).isEqualTo("emergency"));

@@ -1,0 +1,30 @@
+package dev.roster.api.federation;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What callers need of a healthy instance, with what operators have decided about it.
+ *
+ * @param host IP address or DNS name
+ * @param port main TCP port
+ * @param secure whether consumers use TLS on the main port
+ * @param ports further ports by name
+ * @param warning whether its status is {@code warning} rather than {@code up}
+ * @param zone failure domain, null if there is none
+ * @param cluster group of instances within the service, null if there is none
+ * @param version what it runs, null if it does not say
+ * @param tags free words
+ * @param weight share of the traffic beside the others'
+ * @param metadata free text by name
+ */
+public record InstanceOffer(String host, int port, boolean secure, Map<String, Integer> ports, boolean warning,
+        @Nullable String zone, @Nullable String cluster, @Nullable String version, List<String> tags, double weight,
+        Map<String, String> metadata) {
+    public InstanceOffer {
+        ports = Map.copyOf(ports);
+        tags = List.copyOf(tags);
+        metadata = Map.copyOf(metadata);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.federation.ChangeExport;
+import dev.roster.server.federation.Contacts;
+import dev.roster.server.federation.Failover;
+import dev.roster.server.federation.FederationReport;
+import dev.roster.server.federation.HttpRemote;
+import dev.roster.server.federation.Link;
+import dev.roster.server.federation.LinkWatch;
+import dev.roster.server.federation.Promotion;
+import dev.roster.server.federation.Remote;
+import dev.roster.server.federation.Topology;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Reauthorization;
+import dev.roster.server.settings.FederationProperties;
+import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Other data centers: those that this one follows, and those that follow it. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(FederationProperties.class)
+class FederationConfiguration {
+    /** How long a follower's request waits for a change, and so how often each side hears of the other at least. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    @Bean
+    Topology topology(FederationProperties properties) {
+        return properties.topology();
+    }
+
+    @Bean
+    Contacts contacts(Peers peers) {
+        return new Contacts(peers, System::nanoTime);
+    }
+
+    @Bean
+    ChangeExport changeExport(Store store, Topology topology, ClusterView cluster, Reauthorization reauthorization,
+            Contacts contacts) {
+        return new ChangeExport(store, topology, () -> cluster.state().cluster(), reauthorization, contacts, PATIENCE);
+    }
+
+    @Bean
+    LinkWatch linkWatch(Store store, Topology topology, Contacts contacts, InstantSource clock) {
+        return new LinkWatch(store, topology, contacts, clock);
+    }
+
+    @Bean
+    FederationReport federationReport(Store store, Topology topology, LinkWatch links, MeterRegistry meters) {
+        return new FederationReport(store, topology, links, meters);
+    }
+
+    /** Without settings, too, two loops run: the leader removes what earlier settings have left in the store. */
+    @Bean
+    Loops federationLoops(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
+            Contacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
+            SecureRandom random) {
+        BooleanSupplier writes = () -> !DataVersion.FEDERATION.isAfter(store.dataVersion()) && leads(cluster.state());
+        Lock turn = new ReentrantLock(true);
+        Loops loops = new Loops(PAUSE);
+        loops.add("federation-links", () -> {
+            ClusterView.ClusterState state = cluster.state();
+            if (state.caughtUp()) {
+                links.round(leads(state));
+            }
+            return false;
+        });
+        Failover failover = new Failover(store, turn, topology, clock);
+        loops.add("federation-failover", () -> {
+            if (!writes.getAsBoolean()) {
+                failover.rest();
+                return false;
+            }
+            if (!failover.round()) {
+                failover.awaitChange(PAUSE);
+            }
+            return true;
+        });
+        for (int i = 0; i < topology.follows().size(); i++) {
+            Topology.Source source = topology.follows().get(i);
+            Link link = new Link(store, random::nextLong, turn, Objects.requireNonNull(topology.name()), source,
+                    remote(properties.follows().get(i), topology.brokenAfter().dividedBy(2)), contacts);
+            loops.add("federation-link-" + source.name(), () -> writes.getAsBoolean() && link.round());
+            for (NamespaceName namespace : source.configs().keySet()) {
+                Promotion promotion = new Promotion(store, sets, audit, clock, source, namespace);
+                // Always with a pause: a burst of publications makes one new number of the change set, not many.
+                loops.add("federation-promotion-" + source.name() + "/" + namespace, () -> {
+                    if (writes.getAsBoolean()) {
+                        promotion.round();
+                    }
+                    return false;
+                });
+            }
+        }
+        return loops;
+    }
+
+    private static boolean leads(ClusterView.ClusterState state) {
+        return state.isLedByMember() && state.caughtUp();
+    }
+
+    /** @param timeout leaves the time to try a second address before the link counts as broken */
+    private static Remote remote(FederationProperties.Followed other, Duration timeout) {
+        Path token = Path.of(other.tokenFile());
+        if (!Files.isReadable(token)) {
+            throw new StartRefusedException(
+                    "The token-file of data center " + other.name() + ", " + token + ", cannot be read.",
+                    "Put a token of that data center into it, and let the user of the server read it.");
+        }
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(timeout);
+        String caFile = other.caFile();
+        if (caFile != null) {
+            try {
+                client.sslContext(SslBundle.of(new PemSslStoreBundle(null,
+                        PemSslStoreDetails.forCertificate(Files.readString(Path.of(caFile))))).createSslContext());
+            } catch (IOException | RuntimeException e) {
+                throw new StartRefusedException(
+                        "The ca-file of data center " + other.name() + ", " + caFile + ", cannot be used: " + e,
+                        "Name a file with certificates in PEM (-----BEGIN CERTIFICATE-----).");
+            }
+        }
+        return new HttpRemote(client.build(), other.urls(), token, timeout);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.roster.server.config.changeset;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.changeset.ChangeSet.About;
+import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
+import dev.roster.server.config.changeset.ChangeSet.Status;
+import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Txn;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change set that a member writes by itself and puts into review, or writes anew as long as no person has touched it. Each time its
+ * number changes, so nobody approves of what they have not seen. Checks no access. For one thread.
+ */
+public final class ProposedChangeSet {
+    private final ChangeSets sets;
+    private final ReadView view;
+    private final @Nullable ChangeSet before;
+    private final List<ChangeSetUpdate> drafts = new ArrayList<>();
+    private ChangeSet set;
+
+    /**
+     * Begins without drafts.
+     *
+     * @param before the {@linkplain #isUntouched untouched} one to write anew, null for a new one
+     */
+    public ProposedChangeSet(ChangeSets sets, ReadView view, NamespaceName namespace, @Nullable ChangeSet before,
+            About about, String author, Instant now) {
+        this.sets = sets;
+        this.view = view;
+        this.before = before;
+        this.set = before == null
+                ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1), 1, about,
+                        Status.IN_REVIEW, author, now, author, now, List.of(), List.of(), null, null, List.of())
+                : before.with(Status.IN_REVIEW, author, now).withDrafts(List.of());
+    }
+
+    /** Returns the change sets of an author that are neither published, abandoned nor rejected, the oldest first. */
+    public static List<ChangeSet> underWay(ReadView view, NamespaceName namespace, String author) {
+        return view.read(ChangeSetKeys.allOpen(namespace), Integer.MAX_VALUE).keys().stream()
+                .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))))
+                .filter(set -> set.author().equals(author) && set.status() != Status.REJECTED).toList();
+    }
+
+    /** Returns what to follow to learn all changes of the change sets of a namespace. */
+    public static KeyRange range(NamespaceName namespace) {
+        return ChangeSetKeys.sets(namespace);
+    }
+
+    /** Tells whether a change set is still as its author has put it into review. */
+    public static boolean isUntouched(ChangeSet set) {
+        return set.status() == Status.IN_REVIEW && set.updatedBy().equals(set.author());
+    }
+
+    /** Returns which change set it is, or is going to be. */
+    public ChangeSetKey key() {
+        return set.key();
+    }
+
+    /**
+     * Adds a draft, and tells whether there was room for it.
+     *
+     * @throws dev.roster.server.config.ConfigException.InvalidDocumentException if the document would not be published
+     * @throws TooManyChangeSetsException if the namespace has no room for another change set
+     */
+    public boolean add(ItemChange change) {
+        if (before == null && drafts.isEmpty()
+                && view.count(ChangeSetKeys.allOpen(key().namespace())) >= ChangeSets.MAX_OPEN) {
+            throw new TooManyChangeSetsException(key());
+        }
+        try {
+            drafts.add(sets.withDraft(view, set, change));
+        } catch (InvalidArgumentException e) {
+            if (e.field().equals("drafts")) {
+                return false;
+            }
+            throw e;
+        }
+        set = drafts.getLast().next();
+        return true;
+    }
+
+    /**
+     * Returns what stores it; one that is left without drafts is abandoned.
+     *
+     * @param hasNewDocuments whether a draft may have another document although it is based on the same version as before
+     * @return empty if there is nothing to store
+     */
+    public Optional<Txn> transaction(@Nullable String description, boolean hasNewDocuments) {
+        ChangeSet next = new ChangeSet(key(), set.number(), new About(set.about().title(), description),
+                drafts.isEmpty() ? Status.ABANDONED : Status.IN_REVIEW, set.author(), set.createdAt(), set.updatedBy(),
+                set.updatedAt(), set.drafts(), List.of(), null, null, List.of());
+        if (before == null) {
+            return drafts.isEmpty() ? Optional.empty() : Optional.of(sets.creation(view, next, drafts));
+        }
+        if (!hasNewDocuments && before.about().equals(next.about()) && bases(before).equals(bases(next))) {
+            return Optional.empty();
+        }
+        List<Compare> compares = new ArrayList<>(List.of(ChangeSetUpdate.unchanged(view, key())));
+        List<Operation> operations = new ArrayList<>();
+        operations.add(new PutKey(ChangeSetKeys.set(key()), ChangeSetRecord.write(next)));
+        before.drafts().stream().filter(old -> next.find(old.item()).isEmpty())
+                .forEach(old -> operations.add(new DeleteKeys(ChangeSetKeys.draft(key(), old.item()))));
+        for (ChangeSetUpdate draft : drafts) {
+            compares.addAll(draft.compares());
+            operations.addAll(draft.further());
+        }
+        if (drafts.isEmpty()) {
+            operations.add(new DeleteKeys(ChangeSetKeys.open(key())));
+        }
+        return Optional.of(new Txn(compares, operations, List.of()));
+    }
+
+    private static Map<ItemName, Long> bases(ChangeSet set) {
+        return set.drafts().stream().collect(Collectors.toMap(DraftEntry::item, DraftEntry::baseVersion));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.roster.server.federation;
+
+import dev.roster.api.federation.FollowRequest;
+import dev.roster.api.federation.FollowedChanges;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Asks one member of the other cluster by its API, and the next one when that fails. For one thread. */
+public final class HttpRemote implements Remote {
+    /** More than the largest page takes, with every character escaped. */
+    private static final long MAX_ANSWER_BYTES = 32L * 1024 * 1024;
+
+    /** Longest that an answer may take once it has begun: a large page on a thin line. */
+    private static final Duration MAX_TRANSFER = Duration.ofSeconds(60);
+
+    private static final Pattern TOKEN = Pattern.compile("[!-~]+");
+    private static final int MAX_DETAIL = 300;
+    private static final int OK = 200;
+
+    /** Not the server's own, which refuses the fields that a later version adds. */
+    private final JsonMapper json = JsonMapper.builder().build();
+    private final HttpClient client;
+    private final List<URI> addresses;
+    private final Path tokenFile;
+    private final Duration timeout;
+    private final Map<URI, String> failures = new TreeMap<>();
+    private int next;
+
+    /**
+     * Makes it.
+     *
+     * @param tokenFile read for each request, so that the token can be replaced
+     * @param timeout longest until an answer begins
+     */
+    public HttpRemote(HttpClient client, List<URI> addresses, Path tokenFile, Duration timeout) {
+        this.client = client;
+        this.addresses = List.copyOf(addresses);
+        this.tokenFile = tokenFile;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public FollowedChanges ask(FollowRequest request) throws IOException, InterruptedException {
+        String token = token();
+        URI address = addresses.get(next);
+        try {
+            FollowedChanges answer = ask(address, token, request);
+            failures.clear();
+            return answer;
+        } catch (IOException e) {
+            next = (next + 1) % addresses.size();
+            failures.put(address, address + " " + e.getMessage());
+            throw new IOException(String.join("; ", failures.values()), e);
+        }
+    }
+
+    private String token() throws IOException {
+        String token;
+        try {
+            token = Files.readString(tokenFile).strip();
+        } catch (IOException e) {
+            throw new IOException("the token file " + tokenFile + " cannot be read", e);
+        }
+        if (!TOKEN.matcher(token).matches()) {
+            throw new IOException("the token file " + tokenFile + " must have a token and nothing else");
+        }
+        return token;
+    }
+
+    private FollowedChanges ask(URI address, String token, FollowRequest request)
+            throws IOException, InterruptedException {
+        HttpResponse<byte[]> response = send(HttpRequest
+                .newBuilder(URI.create(address.toString().replaceFirst("/$", "") + "/api/v1/datacenters/changes"))
+                .timeout(timeout).header("Authorization", "Bearer " + token).header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofByteArray(json.writeValueAsBytes(request))).build());
+        if (response.statusCode() != OK) {
+            throw new IOException("answers " + response.statusCode() + detail(response.body()));
+        }
+        try {
+            return json.readValue(response.body(), FollowedChanges.class);
+        } catch (JacksonException e) {
+            throw new IOException("does not answer as Roster does", e);
+        }
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+        CompletableFuture<HttpResponse<byte[]>> answer = client.sendAsync(request,
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
+        try {
+            return answer.get(timeout.plus(MAX_TRANSFER).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("does not finish its answer", e);
+        } catch (ExecutionException e) {
+            throw new IOException(switch (e.getCause()) {
+                case HttpTimeoutException _ -> "does not answer in time";
+                case ConnectException _ -> "takes no connection";
+                case SSLException tls ->
+                    "fails in TLS (" + tls.getMessage() + "): see ca-file, and the names in its certificate";
+                case null, default -> "has broken the connection off";
+            }, e);
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private String detail(byte[] problem) {
+        try {
+            String detail = json.readTree(problem).path("detail").asString("").replaceAll("\\p{Cntrl}", " ");
+            return detail.isEmpty() ? "" : ": " + Promotion.shortened(detail, MAX_DETAIL);
+        } catch (JacksonException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,345 @@
+package dev.roster.server.federation;
+
+import dev.roster.api.federation.FollowPosition;
+import dev.roster.api.federation.FollowRequest;
+import dev.roster.api.federation.FollowedChanges;
+import dev.roster.api.federation.FollowedInstance;
+import dev.roster.api.federation.FollowedItem;
+import dev.roster.api.federation.InstanceOffer;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.federation.Stored.Arrival;
+import dev.roster.server.federation.Stored.Position;
+import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.Traits;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LargeTxn;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.Value;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the copies of one data center up with it. To be run again and again by one thread, while this member leads.
+ *
+ * <p>Every write compares the stored position with the one that was read before the question was asked. So an answer is only ever
+ * stored on top of the state that it continues, whichever member believes that it leads.
+ */
+public final class Link {
+    /**
+     * By how many revisions the position may be ahead of the stored one while they bring nothing. Storing each would never end where two
+     * follow each other; storing none would let the other's history pass it by.
+     */
+    private static final long MAX_UNSTORED = 10_000;
+
+    private static final int REMOVED_AT_ONCE = 10_000;
+    private static final Logger log = LoggerFactory.getLogger(Link.class);
+
+    private final Store store;
+    private final LargeTxn large;
+    private final Lock turn;
+    private final String name;
+    private final Topology.Source source;
+    private final Remote remote;
+    private final Contacts contacts;
+    private final Partner partner;
+    private @Nullable Progress progress;
+
+    /** How far this member has come from a stored position. */
+    private static final class Progress {
+        /** Holds while nobody else has written. */
+        Compare stored;
+        long storedRevision;
+        @Nullable
+        FollowPosition position;
+        /** The copies that the snapshot under way has named. */
+        Set<Key> named = new HashSet<>();
+        /** When the other data center was last as the copies are, at the earliest. */
+        long currentAt;
+        @Nullable
+        Duration lag;
+        /** Memory that the copies take. */
+        long bytes;
+
+        Progress(Compare stored, @Nullable FollowPosition position, long now) {
+            this.stored = stored;
+            this.position = position;
+            this.storedRevision = position == null ? 0 : position.revision();
+            this.currentAt = now;
+        }
+    }
+
+    /**
+     * Makes it.
+     *
+     * @param random names what is put before a large transaction
+     * @param turn held while copies are written; {@link Failover} has the same
+     * @param name of this data center
+     */
+    public Link(Store store, LongSupplier random, Lock turn, String name, Topology.Source source, Remote remote,
+            Contacts contacts) {
+        this.store = store;
+        this.large = new LargeTxn(store, random, FederationKeys.PARTS);
+        this.turn = turn;
+        this.name = name;
+        this.source = source;
+        this.remote = remote;
+        this.contacts = contacts;
+        this.partner = Partner.followed(source.name());
+    }
+
+    /** Asks once and stores the answer. Tells whether that went well, so that the next round may follow at once. */
+    public boolean round() throws InterruptedException {
+        try {
+            return exchange();
+        } catch (IOException e) {
+            fail(String.valueOf(e.getMessage()), e);
+        } catch (InvalidArgumentException e) {
+            fail("its answer cannot be used here: " + e.getMessage(), e);
+        } catch (StoreException e) {
+            progress = null;
+            fail("this cluster cannot store what it is told: " + e.getMessage(), e);
+        }
+        return false;
+    }
+
+    private void fail(String problem, Exception cause) {
+        log.debug("The link {} has failed: {}", partner, problem, cause);
+        contacts.failed(partner, problem);
+    }
+
+    private boolean exchange() throws IOException, InterruptedException {
+        ReadView view = store.view();
+        Compare stored = FederationKeys.unchanged(view, FederationKeys.position(source.name()));
+        long asked = contacts.nanoTime();
+        if (progress == null || !progress.stored.equals(stored)) {
+            progress = new Progress(stored, Position.findWhole(view, source).orElse(null), asked);
+            progress.bytes = Stream.of(FederationKeys.instances(source.name()), FederationKeys.items(source.name()))
+                    .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
+                    .mapToLong(KeyValue::memoryBytes).sum();
+        }
+        Progress from = progress;
+        FollowedChanges page = remote.ask(new FollowRequest(name, names(source.services()), names(source.configs()),
+                from.position, from.lag));
+        if (!source.name().equals(page.datacenter())) {
+            throw new IOException("the data center that answers calls itself " + page.datacenter());
+        }
+        if (!(page.snapshot() ? storePart(from, page) : storeChanges(from, page))) {
+            progress = null;
+            return false;
+        }
+        from.position = page.position();
+        long now = contacts.nanoTime();
+        if (page.current()) {
+            from.currentAt = asked + Math.clamp(page.waited().toNanos(), 0, now - asked);
+        }
+        from.lag = Duration.ofNanos(now - from.currentAt);
+        contacts.heard(partner, from.lag, page.refused());
+        return true;
+    }
+
+    private static List<String> names(Map<NamespaceName, NamespaceName> namespaces) {
+        return namespaces.keySet().stream().map(NamespaceName::value).toList();
+    }
+
+    private boolean storeChanges(Progress from, FollowedChanges page) throws IOException {
+        List<Operation> writes = writes(page, _ -> {});
+        return (writes.isEmpty() && page.position().revision() - from.storedRevision < MAX_UNSTORED)
+                || commit(from, writes, page.position());
+    }
+
+    /** Copies stay until the last part has not named them, so callers never find fewer instances than there are. */
+    private boolean storePart(Progress from, FollowedChanges page) throws IOException {
+        FollowPosition before = from.position;
+        FollowPosition now = page.position();
+        if (before == null || before.after() == null || before.revision() != now.revision()
+                || !before.history().equals(now.history())) {
+            log.info("Taking a snapshot of data center {} at its revision {}", source.name(), now.revision());
+            from.named = new HashSet<>();
+        }
+        if (!commit(from, writes(page, from.named::add), null)) {
+            return false;
+        }
+        if (now.after() != null) {
+            return true;
+        }
+        List<Operation> removals = removals(from.named, page.refused());
+        while (!removals.isEmpty()) {
+            if (!commit(from, removals, null)) {
+                return false;
+            }
+            removals = removals(from.named, page.refused());
+        }
+        from.named = new HashSet<>();
+        return commit(from, List.of(), now);
+    }
+
+    /** Items that may not be read any more are not deleted. Instances go: nothing would tell when they fail. */
+    private List<Operation> removals(Set<Key> named, List<String> refused) {
+        Set<NamespaceName> untold = source.configs().entrySet().stream()
+                .filter(pair -> refused.contains("configs/" + pair.getKey())).map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+        ReadView view = store.view();
+        List<Operation> removals = new ArrayList<>();
+        view.scan(FederationKeys.instances(source.name()), copy -> {
+            if (!named.contains(copy.key())) {
+                write(view, copy.key(), null, removals);
+            }
+            return removals.size() < REMOVED_AT_ONCE;
+        });
+        view.scan(FederationKeys.items(source.name()), copy -> {
+            if (!named.contains(copy.key()) && !untold.contains(FederationKeys.readItem(copy.key()).namespace())) {
+                write(view, copy.key(), null, removals);
+                if (isFollowed(copy)) {
+                    removals.add(arrival(FederationKeys.readItem(copy.key())));
+                }
+            }
+            return removals.size() < REMOVED_AT_ONCE;
+        });
+        view.scan(FederationKeys.arrivals(source.name()), arrival -> {
+            if (!isFollowed(arrival)) {
+                write(view, arrival.key(), null, removals);
+            }
+            return removals.size() < REMOVED_AT_ONCE;
+        });
+        return removals;
+    }
+
+    private boolean isFollowed(KeyValue ofItem) {
+        return source.configs().containsValue(FederationKeys.readItem(ofItem.key()).namespace());
+    }
+
+    private List<Operation> writes(FollowedChanges page, Consumer<Key> named) {
+        ReadView view = store.view();
+        List<Operation> writes = new ArrayList<>();
+        for (FollowedInstance instance : page.instances()) {
+            Key key = FederationKeys.instance(source.name(), new InstanceKey(
+                    new ServiceKey(here(source.services(), instance.namespace()), new ServiceName(instance.service())),
+                    new InstanceId(instance.id())));
+            named.accept(key);
+            write(view, key, copy(instance), writes);
+        }
+        for (FollowedItem told : page.items()) {
+            ItemKey item = new ItemKey(here(source.configs(), told.namespace()), new ItemName(told.name()));
+            Key key = FederationKeys.item(source.name(), item);
+            named.accept(key);
+            if (write(view, key, told.offer() == null ? null : Stored.item(told.offer()), writes)) {
+                writes.add(arrival(item));
+            }
+        }
+        return writes;
+    }
+
+    private static NamespaceName here(Map<NamespaceName, NamespaceName> followed, String there) {
+        return Objects.requireNonNull(followed.get(new NamespaceName(there)), "a namespace that was not asked for");
+    }
+
+    private Operation arrival(ItemKey item) {
+        return new PutKey(FederationKeys.arrival(source.name(), item), Arrival.NEW.toValue()).withoutPrevious();
+    }
+
+    /** One instance that this cluster would refuse must not hold up all the others. */
+    private @Nullable Value copy(FollowedInstance instance) {
+        InstanceOffer offer = instance.offer();
+        if (offer == null) {
+            return null;
+        }
+        try {
+            return Stored
+                    .instance(new Registration(new Endpoint(offer.host(), offer.port(), offer.secure(), offer.ports()),
+                            null, offer.warning() ? InstanceStatus.WARNING : InstanceStatus.UP,
+                            new Traits(offer.zone(), offer.cluster(), offer.version(), offer.tags(), offer.weight(),
+                                    offer.metadata()),
+                            List.of()));
+        } catch (InvalidArgumentException e) {
+            log.warn("Instance {} of service {} in data center {} is left out: {}", instance.id(), instance.service(),
+                    source.name(), e.getMessage());
+            return null;
+        }
+    }
+
+    /** Adds what gives a key a value, or removes it, unless it is so already; tells whether it did. */
+    private static boolean write(ReadView view, Key key, @Nullable Value value, List<Operation> writes) {
+        if (Objects.equals(view.find(key).map(KeyValue::value).orElse(null), value)) {
+            return false;
+        }
+        writes.add(value == null ? new DeleteKeys(key).withoutPrevious() : new PutKey(key, value).withoutPrevious());
+        return true;
+    }
+
+    /** Returns how much more memory the copies take after some writes. */
+    private long growth(List<Operation> writes) {
+        ReadView view = store.view();
+        KeyRange arrivals = FederationKeys.arrivals(source.name());
+        long growth = 0;
+        for (Operation write : writes) {
+            Key key = write instanceof PutKey put ? put.key() : ((DeleteKeys) write).range().from();
+            if (!arrivals.contains(key)) {
+                growth -= view.find(key).map(KeyValue::memoryBytes).orElse(0L);
+                if (write instanceof PutKey put) {
+                    growth += new KeyValue(key, put.value(), Revision.ZERO, Revision.ZERO, 1, LeaseId.NONE)
+                            .memoryBytes();
+                }
+            }
+        }
+        return growth;
+    }
+
+    /** @param reached null in the midst of a snapshot */
+    private boolean commit(Progress from, List<Operation> writes, @Nullable FollowPosition reached) throws IOException {
+        long growth = growth(writes);
+        if (growth > 0 && from.bytes + growth > source.maxBytes()) {
+            throw new IOException("the copies would take more than " + source.maxBytes()
+                    + " bytes: raise max-size, or follow fewer namespaces");
+        }
+        Key key = FederationKeys.position(source.name());
+        Position position = reached == null
+                ? new Position(source.scope(), null, 0)
+                : new Position(source.scope(), reached.history(), reached.revision());
+        List<Operation> all = new ArrayList<>(writes);
+        all.add(new PutKey(key, position.toValue()).withoutPrevious());
+        turn.lock();
+        try {
+            TxnResult result = large.commit(List.of(from.stored), all, (_, _) -> {});
+            from.stored = Compare.modifiedAt(key, result.revision());
+            from.storedRevision = position.revision();
+            from.bytes += growth;
+            return result.succeeded();
+        } finally {
+            turn.unlock();
+        }
+    }
+}

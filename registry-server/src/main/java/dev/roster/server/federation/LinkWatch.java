@@ -1,0 +1,191 @@
+package dev.roster.server.federation;
+
+import dev.roster.api.federation.DataCenterLink;
+import dev.roster.api.federation.DataCenterLink.State;
+import dev.roster.server.federation.Contacts.Contact;
+import dev.roster.server.federation.Stored.LinkState;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import dev.roster.server.store.Txn;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says how the links are. The leader stores when one breaks or is mended, so that "since when" outlasts restarts. {@link #round} is for
+ * one thread, the rest for any.
+ */
+public final class LinkWatch {
+    /** A silence as long as a request waits and members take to tell one another says nothing about the lag. */
+    private static final Duration USUAL_SILENCE = Duration.ofSeconds(3);
+
+    private static final Logger log = LoggerFactory.getLogger(LinkWatch.class);
+
+    private final Store store;
+    private final Topology topology;
+    private final Contacts contacts;
+    private final InstantSource clock;
+    private final Map<Partner, Long> writtenAt = new HashMap<>();
+    private volatile @Nullable Long begin;
+    private List<String> awaited = List.of();
+
+    /** Makes it. */
+    public LinkWatch(Store store, Topology topology, Contacts contacts, InstantSource clock) {
+        this.store = store;
+        this.topology = topology;
+        this.contacts = contacts;
+        this.clock = clock;
+    }
+
+    /** To be called every second once this member serves. */
+    public void round(boolean leads) {
+        if (!topology.partners().isEmpty()) {
+            begin = Objects.requireNonNullElseGet(begin, contacts::nanoTime);
+            contacts.askMembers();
+            if (leads && agree()) {
+                topology.partners().forEach(this::note);
+            }
+        }
+        if (leads && !DataVersion.FEDERATION.isAfter(store.dataVersion())) {
+            dropWhatIsNotConfigured();
+        }
+    }
+
+    private boolean agree() {
+        try {
+            Outcome.await(store.agreeOn(DataVersion.FEDERATION));
+            return true;
+        } catch (DataVersionUnknownException e) {
+            topology.follows().forEach(
+                    source -> contacts.failed(Partner.followed(source.name()), String.valueOf(e.getMessage())));
+            if (!e.members().equals(awaited)) {
+                awaited = e.members();
+                log.warn("Links to other data centers have to wait: {}. Start or upgrade these members",
+                        e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    private void note(Partner partner) {
+        ReadView view = store.view();
+        LinkState before = LinkState.find(view, partner).orElse(null);
+        boolean wasBroken = before != null && before.broken();
+        Duration silence = silence(partner);
+        String problem = contacts.problem(partner);
+        if (silence.compareTo(topology.brokenAfter()) < 0) {
+            if (contacts.last(partner).isPresent() && (before == null || wasBroken)
+                    && write(view, partner, new LinkState(false, now(), null))) {
+                log.info("The link {} works{}", partner,
+                        before == null ? "" : " again; it was broken since " + before.since());
+            }
+        } else if (before == null || !wasBroken) {
+            Instant since = now().minusMillis(silence.toMillis());
+            if (write(view, partner, new LinkState(true, since, problem))) {
+                log.warn("The link {} is broken since {}: {}", partner, since,
+                        Objects.requireNonNullElse(problem, "nothing was heard of it"));
+            }
+        } else if (problem != null && !problem.equals(before.problem()) && mayWriteAgain(partner)) {
+            write(view, partner, new LinkState(true, before.since(), problem));
+        }
+    }
+
+    private boolean mayWriteAgain(Partner partner) {
+        Long last = writtenAt.get(partner);
+        return last == null || contacts.nanoTime() - last >= topology.brokenAfter().toNanos();
+    }
+
+    private boolean write(ReadView view, Partner partner, LinkState state) {
+        Key key = FederationKeys.link(partner);
+        writtenAt.put(partner, contacts.nanoTime());
+        return Outcome
+                .await(store.commit(
+                        Txn.when(List.of(FederationKeys.unchanged(view, key)), new PutKey(key, state.toValue()))))
+                .succeeded();
+    }
+
+    private void dropWhatIsNotConfigured() {
+        ReadView view = store.view();
+        Set<Key> links = topology.partners().stream().map(FederationKeys::link).collect(Collectors.toSet());
+        view.read(FederationKeys.links(), Integer.MAX_VALUE).keys().stream().map(KeyValue::key)
+                .filter(key -> !links.contains(key)).forEach(key -> drop(view, key, KeyRange.of(key)));
+        List<KeyValue> next = view.read(FederationKeys.copies(), 1).keys();
+        while (!next.isEmpty()) {
+            String name = FederationKeys.datacenter(next.getFirst().key());
+            KeyRange copies = FederationKeys.copies(name);
+            if (!links.contains(FederationKeys.link(Partner.followed(name)))) {
+                log.info("Data center {} is not followed any more: its copies are dropped", name);
+                drop(view, FederationKeys.position(name), copies);
+            }
+            next = view.read(new KeyRange(Objects.requireNonNull(copies.to()), FederationKeys.copies().to()), 1).keys();
+        }
+    }
+
+    private void drop(ReadView view, Key guard, KeyRange range) {
+        Outcome.await(store.commit(
+                Txn.when(List.of(FederationKeys.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())));
+    }
+
+    /** Returns how a link is. A long silence counts as broken even where no leader has stored that. */
+    DataCenterLink link(Partner partner) {
+        LinkState stored = LinkState.find(store.view(), partner).orElse(null);
+        Contact last = contacts.last(partner).orElse(null);
+        Duration silence = silence(partner);
+        Duration lag = last == null ? null : last.lag();
+        boolean isLong = silence.compareTo(topology.brokenAfter()) >= 0;
+        if (stored != null && stored.broken() && (isLong || last == null)) {
+            // This member may have started since.
+            Duration known = Duration.between(stored.since(), now());
+            return broken(partner, stored.since(), last == null && known.compareTo(silence) > 0 ? known : silence, lag,
+                    stored.problem());
+        }
+        if (isLong) {
+            return broken(partner, now().minusMillis(silence.toMillis()), silence, lag, contacts.problem(partner));
+        }
+        if (last == null || stored == null || stored.broken()) {
+            return new DataCenterLink(partner.name(), State.CONNECTING, null, millis(silence), null,
+                    contacts.problem(partner));
+        }
+        return new DataCenterLink(partner.name(), State.CONNECTED, stored.since(), millis(silence),
+                lag == null ? null : millis(silence.compareTo(USUAL_SILENCE) > 0 ? lag.plus(silence) : lag),
+                last.refused().isEmpty() ? null : "the token may not read " + String.join(", ", last.refused()));
+    }
+
+    private static DataCenterLink broken(Partner partner, Instant since, Duration silence, @Nullable Duration lag,
+            @Nullable String problem) {
+        return new DataCenterLink(partner.name(), State.BROKEN, since, millis(silence),
+                millis(lag == null ? silence : silence.plus(lag)), problem);
+    }
+
+    /** Of a data center that was never heard, it counts from when this member began to listen. */
+    private Duration silence(Partner partner) {
+        Long last = contacts.last(partner).map(Contact::at).orElse(begin);
+        return last == null ? Duration.ZERO : Duration.ofNanos(contacts.nanoTime() - last);
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    private static Duration millis(Duration exact) {
+        return exact.truncatedTo(ChronoUnit.MILLIS);
+    }
+}

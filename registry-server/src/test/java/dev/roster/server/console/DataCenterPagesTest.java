@@ -1,0 +1,18 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class DataCenterPagesTest extends ConsoleTest {
+
+    @Test
+    void tellsAReaderHowToFollowAnotherDataCenter() {
+        browser.signIn(user("datacenter-reader", "reader")).open("/console/cluster");
+
+        browser.click("Data centers");
+
+        assertThat(browser.page().select("main").text()).contains("No other data center", "roster.federation:",
+                "followers:");
+    }
+}

@@ -1,0 +1,183 @@
+package dev.roster.server.federation;
+
+import static dev.roster.server.federation.Site.ADMIN;
+import static dev.roster.server.federation.Site.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.federation.ServiceFailover;
+import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.RegistryRules;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.StandIns;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FailoverTest {
+    @AutoClose
+    private final Site east = new Site("east");
+    @AutoClose
+    private final Site west = new Site("west");
+    @AutoClose
+    private final Site north = new Site("north");
+
+    @BeforeEach
+    void follow() {
+        east.follow(west);
+        east.follow(north);
+        west.register("billing", "a", 1);
+        north.register("billing", "a", 2);
+    }
+
+    private List<String> served() {
+        east.settle();
+        return east.healthy("billing");
+    }
+
+    @Test
+    void goesThroughTheDataCentersInTheirOrderAndBack() {
+        east.register("billing", "a", 3);
+        assertThat(served()).containsExactly("a");
+        east.register("billing", "a", 3, InstanceStatus.DRAINING, Map.of());
+        assertThat(served()).containsExactly("west:a");
+        west.register("billing", "a", 1, InstanceStatus.DOWN, Map.of());
+        assertThat(served()).containsExactly("north:a");
+        north.deregister("billing", "a");
+        assertThat(served()).isEmpty();
+        west.register("billing", "a", 1);
+        assertThat(served()).containsExactly("west:a");
+        east.register("billing", "a", 3);
+        assertThat(served()).containsExactly("a");
+        assertThat(east.first().failovers()).isEmpty();
+    }
+
+    @Test
+    void marksAnInstanceWithItsDataCenterAndKeepsWhatCallersChooseBy() {
+        served();
+
+        RegisteredInstance standIn = east.instances("billing").getFirst();
+        assertThat(standIn.metadata()).containsEntry("roster.datacenter", "west");
+        assertThat(standIn.origin(StandIns.ORIGIN)).isNotNull();
+        assertThat(standIn.registration().endpoint()).isEqualTo(new Endpoint("west.example.org", 1, false, Map.of()));
+        assertThat(standIn.weight()).isEqualTo(2);
+        assertThat(Declared.tagsOf(standIn)).containsExactly("blue");
+        assertThat(east.first().failovers())
+                .containsExactly(new ServiceFailover("shop", "billing", east.local.clock.instant()));
+        assertThat(east.meters.get("roster.federation.failovers").tag("datacenter", "west").gauge().value()).isOne();
+    }
+
+    @Test
+    void prefersADataCenterThatSpeaksButKeepsTheCopiesOfASilentOne() {
+        served();
+        east.cut.add("west");
+        east.local.pass(Duration.ofDays(2));
+        assertThat(served()).containsExactly("north:a");
+
+        north.deregister("billing", "a");
+        assertThat(served()).containsExactly("west:a");
+    }
+
+    @Test
+    void noticesChangesByItselfWhileItRuns() {
+        east.register("billing", "a", 3);
+        served();
+        Failover running = new Failover(east.store, east.turn, east.topology, east.local.clock);
+        running.round();
+
+        east.deregister("billing", "a");
+
+        await().pollInterval(Duration.ofMillis(10)).untilAsserted(() -> {
+            running.round();
+            assertThat(east.healthy("billing")).containsExactly("west:a");
+        });
+    }
+
+    @Test
+    void storesNoDecisionThatANewerLeaderHasOvertaken() {
+        east.register("billing", "a", 3);
+        served();
+        east.deregister("billing", "a");
+        Store late = new ForwardingStore(east.store) {
+            @Override
+            public CompletableFuture<TxnResult> commit(Txn txn) {
+                west.deregister("billing", "a");
+                north.deregister("billing", "a");
+                east.settle();
+                return super.commit(txn);
+            }
+        };
+
+        new Failover(late, east.turn, east.topology, east.local.clock).round();
+
+        assertThat(east.instances("billing")).isEmpty();
+    }
+
+    @Test
+    void bringsBackWhatIsRemovedHereAndKeepsWhatAnOperatorHasDecided() {
+        served();
+        east.deregister("billing", "west:a");
+        assertThat(served()).containsExactly("west:a");
+
+        new HostMaintenances(east.store, east.local.clock).begin(ADMIN, SHOP, "west.example.org", "cable");
+        west.register("billing", "a", 7);
+        west.register("billing", "b", 8);
+
+        assertThat(served()).isEmpty();
+        assertThat(east.instances("billing")).extracting(instance -> instance.registration().endpoint().port())
+                .containsExactly(7, 8);
+    }
+
+    @Test
+    void neverTakesThePlaceOfALocalInstance() {
+        east.register("billing", "west:a", 3, InstanceStatus.DOWN, Map.of());
+        west.register("billing", "x".repeat(128), 4);
+
+        assertThat(served()).singleElement().asString().startsWith("west:").isNotEqualTo("west:a");
+        assertThat(east.instances("billing")).filteredOn(instance -> !StandIns.isStandIn(instance)).hasSize(1);
+        assertThat(new RegistryView(east.store.view()).service(Site.service("billing")).protection().healthy())
+                .isZero();
+    }
+
+    @Test
+    void takesNoRoomFromLocalInstances() {
+        west.register("billing", "b", 1);
+        served();
+        ServiceCatalog small = new ServiceCatalog(east.store, east.local.clock, new SecureRandom(),
+                new RegistryRules(2, false));
+
+        small.register(ADMIN, Site.instance("billing", "own"),
+                new Registration("east.example.org", 1, false, Duration.ofMinutes(1), null, Map.of()));
+
+        assertThat(served()).containsExactly("own");
+    }
+
+    @Test
+    void leavesNothingOfANamespaceOrADataCenterThatIsNotFollowedAnyMore() {
+        served();
+        east.follow(west, new Topology.Source("west", Map.of(Site.STAGING, Site.STAGING), Map.of(), Long.MAX_VALUE));
+        assertThat(served()).containsExactly("north:a");
+        assertThat(east.copies(west)).isEmpty();
+
+        east.followNobody();
+
+        assertThat(served()).isEmpty();
+        assertThat(east.store.view().count(KeyRange.prefix("federation/"))).isZero();
+    }
+}
