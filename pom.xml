@@ -41,6 +41,7 @@
         <module>config-samples</module>
         <module>benchmarks</module>
         <module>system-tests/apollo</module>
+        <module>system-tests/s3proxy</module>
         <module>system-tests/boot-lines</module>
         <module>system-tests/spring-cloud</module>
         <module>system-tests/nacos</module>

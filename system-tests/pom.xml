@@ -136,6 +136,19 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>s3proxy</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Only to be built before: the class paths of Spring Cloud's servers and clients. -->
         <dependency>
             <groupId>dev.roster</groupId>
