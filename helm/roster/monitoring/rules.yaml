@@ -90,7 +90,7 @@ groups:
       - alert: RosterSnapshotFails
         expr: |-
           increase(roster_store_snapshot_failed_total{job="roster"}[15m]) > 0
-          or (roster_store_snapshot_failed_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+          or (roster_store_snapshot_failed_total{job="roster"} > 0 and process_uptime_seconds{job="roster"} < 900)
         for: 0s
         labels: {severity: warning}
         annotations:
@@ -135,7 +135,7 @@ groups:
       - alert: RosterPublicationFailed
         expr: |-
           increase(roster_config_scheduled_total{job="roster", outcome="failed"}[15m]) > 0
-          or (roster_config_scheduled_total{job="roster", outcome="failed"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+          or (roster_config_scheduled_total{job="roster", outcome="failed"} > 0 and ignoring (outcome) process_uptime_seconds{job="roster"} < 900)
         for: 0s
         labels: {severity: warning}
         annotations:
@@ -153,7 +153,7 @@ groups:
       - alert: RosterSecretUnreadable
         expr: |-
           increase(roster_config_secrets_total{job="roster", outcome="failed"}[15m]) > 0
-          or (roster_config_secrets_total{job="roster", outcome="failed"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+          or (roster_config_secrets_total{job="roster", outcome="failed"} > 0 and ignoring (outcome) process_uptime_seconds{job="roster"} < 900)
         for: 0s
         labels: {severity: critical}
         annotations:
@@ -178,7 +178,7 @@ groups:
       - alert: RosterAuditIncomplete
         expr: |-
           increase(roster_audit_omitted_total{job="roster"}[15m]) > 0
-          or (roster_audit_omitted_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+          or (roster_audit_omitted_total{job="roster"} > 0 and process_uptime_seconds{job="roster"} < 900)
         for: 0s
         labels: {severity: warning}
         annotations:
@@ -187,7 +187,7 @@ groups:
       - alert: RosterAuditUnsent
         expr: |-
           increase(roster_audit_unsent_total{job="roster"}[15m]) > 0
-          or (roster_audit_unsent_total{job="roster"} > 0 and on (job, instance) process_uptime_seconds{job="roster"} < 900)
+          or (roster_audit_unsent_total{job="roster"} > 0 and ignoring (outlet) process_uptime_seconds{job="roster"} < 900)
         for: 0s
         labels: {severity: warning}
         annotations:
