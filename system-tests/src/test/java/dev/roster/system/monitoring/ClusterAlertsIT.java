@@ -1,0 +1,327 @@
+package dev.roster.system.monitoring;
+
+import static dev.roster.system.monitoring.Calls.DEFAULT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.roster.api.security.Role;
+import dev.roster.server.trust.MasterKeys;
+import dev.roster.system.Tools;
+import dev.roster.test.RosterProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One cluster under Prometheus: first it is well and has load, and no rule may fire even without its hold time; then one thing after
+ * another goes wrong, with hold times divided by {@link Rules#FASTER}. Each alert that fires is printed. With
+ * {@code -Droster.alerts.long=true} the load takes a minute, and the causes are added that take long.
+ */
+@Isolated("a scrape that is late for want of a processor is an alert")
+@TestMethodOrder(OrderAnnotation.class)
+class ClusterAlertsIT {
+    private static final boolean LONG = Boolean.getBoolean(Provokes.LONG);
+    private static final Pattern LABEL = Pattern.compile("\\{\\{(\\w+)}}");
+    private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
+
+    @TempDir
+    private static Path directory;
+    private static final List<AutoCloseable> OPEN = new ArrayList<>();
+    private static URI brokenServer;
+    private static WatchedCluster cluster;
+    private static RosterProcess first;
+    private static RosterProcess second;
+    private static RosterProcess third;
+    private static Calls admin;
+    private static Calls program;
+    private static Prometheus prometheus;
+
+    private final Dashboard dashboard = new Dashboard();
+
+    @BeforeAll
+    static void start() throws Exception {
+        Tools.require("prometheus");
+        HttpServer broken = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+            exchange.sendResponseHeaders(500, -1);
+            exchange.close();
+        });
+        broken.start();
+        OPEN.add(() -> broken.stop(0));
+        brokenServer = URI.create("http://127.0.0.1:" + broken.getAddress().getPort());
+        cluster = opened(new WatchedCluster(directory, brokenServer));
+        first = cluster.members().get(0);
+        second = cluster.members().get(1);
+        third = cluster.members().get(2);
+        admin = opened(new Calls(cluster.token(Role.ADMIN, Duration.ofDays(90))));
+        program = opened(new Calls(cluster.token(Role.EDITOR, WatchedCluster.VALID)));
+        cluster.leadByFirst(admin);
+        prometheus = opened(
+                new Prometheus(directory.resolve("prometheus"), cluster.token(Role.READER, Duration.ofDays(90)),
+                        cluster.members()));
+    }
+
+    private static <T extends AutoCloseable> T opened(T thing) {
+        OPEN.add(thing);
+        return thing;
+    }
+
+    @AfterEach
+    void keptItsWord(TestInfo test) {
+        prometheus.assertSawWhatIsClaimedBy(test);
+    }
+
+    @AfterAll
+    static void end() throws Exception {
+        for (AutoCloseable thing : OPEN.reversed()) {
+            thing.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void noAlertFiresUnderLoad() throws Exception {
+        prometheus.evaluate(Rules.withoutHoldTimes());
+        try {
+            program.expect(200, cluster.consul(), "GET", "/v1/catalog/services", "");
+            long requests = new Traffic(program, cluster.members().stream().map(RosterProcess::address).toList())
+                    .run(Duration.ofSeconds(LONG ? 60 : 8));
+
+            prometheus.awaitEvaluation();
+
+            assertThat(prometheus.ever("ALERTS")).as(cluster::logTails).isEmpty();
+            for (String panel : List.of("Alerts", "Members down", "Leader", "Requests that fail",
+                    "Instances held back")) {
+                assertThat(shownBy(panel)).as(panel).isZero();
+            }
+            System.out.printf("silent: %d rules without hold times, over %d requests and %s series%n",
+                    Rules.names().size(),
+                    requests, prometheus.now("count({job=\"roster\"})").getFirst().at("/value/1").asString());
+        } finally {
+            prometheus.evaluate(Rules.faster());
+        }
+    }
+
+    private double shownBy(String panel) {
+        return Double.parseDouble(prometheus.now(dashboard.query(panel)).getFirst().at("/value/1").asString());
+    }
+
+    @Test
+    @Order(2)
+    @Provokes({"RosterInstancesHeldBack", "RosterServiceProtected", "RosterPublicationFailed", "RosterGitFailing",
+            "RosterOverloaded", "RosterDiskFills"})
+    void troublesThatMembersLiveThrough() {
+        Calls.sideBySide(List.of(this::silenceACrowd, this::failTheChecksOfAService, this::overtakeAScheduledChange,
+                this::followABrokenRepository, this::sendLargeBodiesSlowly, this::fillTheDisk));
+        assumeTrue(cluster.hasSmallDisk(), "a file system of limited size can't be mounted here: that takes root");
+    }
+
+    private void silenceACrowd() {
+        Prometheus.Cause register = () -> admin.expect(201, first.address(), "PUT",
+                DEFAULT + "/services/crowd/instances/" + UUID.randomUUID(),
+                "{\"host\": \"127.0.0.1\", \"port\": 1, \"ttl\": \"PT3S\"}");
+        Calls.sideBySide(Collections.nCopies(3 * WatchedCluster.MOST_THAT_END_TOGETHER, register));
+        prometheus.awaitFiring("RosterInstancesHeldBack");
+    }
+
+    private void failTheChecksOfAService() {
+        String service = DEFAULT + "/services/ailing";
+        admin.expect(201, first.address(), "PUT", service + "/definition", "{\"protectionThreshold\": 0.5}");
+        admin.expect(201, first.address(), "PUT", service + "/instances/a", """
+                {"host": "127.0.0.1", "port": 1, "ttl": "PT1H", "checks": [{"id": "self", "ttl": "PT10M"}]}""");
+        admin.expect(204, first.address(), "PUT", service + "/instances/a/checks/self", "{\"status\": \"critical\"}");
+        prometheus.awaitFiring("RosterServiceProtected");
+    }
+
+    private void overtakeAScheduledChange() {
+        URI member = first.address();
+        admin.publish(member, "planned", "first");
+        String set = DEFAULT + "/change-sets/"
+                + admin.expect(201, member, "POST", DEFAULT + "/change-sets", "{\"title\": \"Planned\"}").path("id")
+                        .asString();
+        admin.expect(200, member, "PUT", set + "/drafts/planned", """
+                {"action": "publish", "baseVersion": 1, "format": "text", "content": "planned"}""", "If-Match",
+                "\"1\"");
+        admin.expect(200, member, "POST", set + "/actions",
+                "{\"action\": \"schedule\", \"publishAt\": \"" + Instant.now().plusSeconds(6) + "\"}", "If-Match",
+                "\"2\"");
+        admin.expect(200, member, "PUT", DEFAULT + "/configs/planned",
+                "{\"format\": \"text\", \"content\": \"sooner\"}", "If-Match", "\"1\"");
+        prometheus.awaitFiring("RosterPublicationFailed", first);
+    }
+
+    private void followABrokenRepository() {
+        admin.expect(200, first.address(), "PUT", "/api/v1/namespaces/from-git/git",
+                "{\"url\": \"" + brokenServer + "/config.git\"}");
+        prometheus.awaitFiring("RosterGitFailing");
+    }
+
+    /** Each takes memory until it is complete, which none becomes. */
+    private void sendLargeBodiesSlowly() {
+        byte[] body = ("{\"content\": \"" + "x".repeat(2_000_000)).getBytes(StandardCharsets.US_ASCII);
+        byte[] head = """
+                PUT %s/configs/large HTTP/1.1\r
+                Host: localhost\r
+                Authorization: Bearer %s\r
+                Content-Type: application/json\r
+                Content-Length: %d\r
+                \r
+                """.formatted(DEFAULT, admin.token(), body.length + 1).getBytes(StandardCharsets.US_ASCII);
+        List<Socket> connections = new CopyOnWriteArrayList<>();
+        OPEN.add(() -> {
+            for (Socket connection : connections) {
+                connection.close();
+            }
+        });
+        prometheus.awaitFiring("RosterOverloaded", second, () -> {
+            for (int i = connections.isEmpty() ? 16 : 1; i > 0; i--) {
+                Socket connection = new Socket(second.address().getHost(), second.address().getPort());
+                connections.add(connection);
+                try {
+                    connection.getOutputStream().write(head);
+                    connection.getOutputStream().write(body);
+                } catch (IOException e) {
+                    // The member has refused it and hung up.
+                }
+            }
+        });
+    }
+
+    private void fillTheDisk() throws IOException {
+        if (cluster.hasSmallDisk()) {
+            Path ballast = Files.createFile(first.dataDirectory().resolveSibling("ballast"));
+            while (Files.getFileStore(ballast).getUsableSpace() >= 1 << 30) {
+                Files.write(ballast, new byte[8 << 20], StandardOpenOption.APPEND);
+            }
+            prometheus.awaitFiring("RosterDiskFills", first);
+            Files.delete(ballast);
+        }
+    }
+
+    @Test
+    @Order(3)
+    @Provokes({"RosterMemberDown", "RosterMemberUnreachable", "RosterMemberBehind"})
+    void aMemberIsKilled() {
+        third.kill();
+        for (int i = 0; i < 1050; i++) {
+            admin.expect(201, first.address(), "PUT", DEFAULT + "/keys/missed-" + i, "");
+        }
+
+        prometheus.awaitFiring("RosterMemberDown", third);
+        prometheus.awaitFiring("RosterMemberUnreachable", first);
+        prometheus.awaitFiring("RosterMemberBehind");
+        assertThat(shownBy("Members down")).isOne();
+        assertThat(shownBy("Alerts")).isPositive();
+    }
+
+    /** The secret is asked for once, and as soon as can be: mostly before Prometheus has seen the new counter at 0. */
+    @Test
+    @Order(4)
+    @Provokes({"RosterSecretUnreadable", "RosterCertificateEnds", "RosterTokenEnds"})
+    void itComesBackTenDaysLaterWithAnotherMasterKey() {
+        cluster.settingsOf(third)
+                .wrappedBy(Tools.require("faketime").toString(), "-m", "--exclude-monotonic", "-f", "+10d")
+                .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0")
+                .property("roster.secrets.master-key", MasterKeys.random(new SecureRandom()));
+        third.restart();
+        program.expect(503, third.address(), "GET", DEFAULT + "/configs/shop-0", "");
+
+        prometheus.awaitFiring("RosterSecretUnreadable", third);
+        prometheus.awaitFiring("RosterCertificateEnds", third);
+        prometheus.awaitFiring("RosterTokenEnds");
+    }
+
+    /** The second member may write files of the log, which have 16 MiB, but none as large as a snapshot. */
+    @Test
+    @Order(5)
+    @Provokes({"RosterKeysRefused", "RosterStoreFills", "RosterSnapshotFails", "RosterRequestsFail",
+            "RosterAuditIncomplete"})
+    void theStoreIsFilled() throws Exception {
+        third.kill();
+        assertThat(WatchedCluster.run(Tools.require("prlimit").toString(), "--pid=" + second.pid(),
+                "--fsize=" + (32 << 20))).isTrue();
+        int documents = 0;
+        while (admin.publish(first.address(), "large-" + documents, "x".repeat(1_000_000)) == 201) {
+            documents++;
+        }
+
+        Prometheus.Cause insist = () -> {
+            for (int i = 0; i < 200; i++) {
+                admin.publish(first.address(), "one-more", "x");
+            }
+        };
+        prometheus.awaitFiring("RosterRequestsFail", first, insist);
+        prometheus.awaitFiring("RosterAuditIncomplete", first, insist);
+        prometheus.awaitFiring("RosterKeysRefused", first);
+        prometheus.awaitFiring("RosterStoreFills", first);
+        prometheus.awaitFiring("RosterSnapshotFails", second);
+    }
+
+    @Test
+    @Order(6)
+    @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
+    @Provokes("RosterNoLeader")
+    void theMajorityIsLost() {
+        third.kill();
+        first.kill();
+
+        prometheus.awaitFiring("RosterNoLeader", second);
+    }
+
+    /** After all that, no panel may have been empty, and no legend may name a label that its series lack. */
+    @Test
+    @Order(7)
+    void eachQueryOfTheDashboardHasHadSeries() {
+        assertThat(dashboard.queries()).isNotEmpty();
+        dashboard.queries().forEach(query -> {
+            List<JsonNode> series = prometheus.ever("(" + query.text() + ") > -Inf");
+            assertThat(series).as(query.toString()).isNotEmpty();
+            LABEL.matcher(query.legend()).results().forEach(label -> assertThat(series).as(query.toString())
+                    .allMatch(one -> one.path("metric").has(label.group(1))));
+        });
+        assertThat(dashboard.variables()).isNotEmpty().allSatisfy(variable -> {
+            Matcher asked = LABEL_VALUES.matcher(variable);
+            assertThat(asked.matches()).as(variable).isTrue();
+            assertThat(prometheus
+                    .ask("label/" + asked.group(2) + "/values?match%5B%5D=" + Prometheus.encoded(asked.group(1))))
+                    .as(variable).isNotEmpty();
+        });
+    }
+
+    @Test
+    @Order(8)
+    @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
+    @Provokes("RosterNotScraped")
+    void prometheusLosesItsTargets() throws IOException {
+        prometheus.scrape(List.of());
+
+        prometheus.awaitFiring("RosterNotScraped");
+    }
+}
