@@ -374,9 +374,18 @@ class ArchitectureTest {
     @ValueSource(strings = {"cli", "discovery", "trust", "settings"})
     void onlyTheStartKnowsSettingsKeysAndCommands(String part) {
         check(noClasses().that()
-                .resideOutsideOfPackages(in("boot"), in("cli"), in("discovery"), in("trust"), in("settings")).should()
+                .resideOutsideOfPackages(in("boot"), in("cli"), in("discovery"), in("trust"), in("settings"),
+                        in("doctor"))
+                .should()
                 .dependOnClassesThat().resideInAPackage(in(part + ".."))
                 .because("features and edges are given what they need, and do not look for it"));
+    }
+
+    @Test
+    void onlyItsCommandKnowsTheDoctor() {
+        check(noClasses().that().resideOutsideOfPackages(in("cli"), in("doctor")).should().dependOnClassesThat()
+                .resideInAPackage(in("doctor"))
+                .because("it looks at a member from outside, and costs a server nothing"));
     }
 
     @Test
@@ -390,7 +399,7 @@ class ArchitectureTest {
     void belowTheEdgesNobodyKnowsSpring() {
         check(noClasses()
                 .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."),
-                        in("cli"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
+                        in("cli"), in("doctor"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
                 .should().dependOnClassesThat().resideInAPackage("org.springframework..")
                 .because("core and features are plain objects, made by the composition root and by tests alike;"
                         + " what applications make of configuration is asked of Spring Boot in one place"));

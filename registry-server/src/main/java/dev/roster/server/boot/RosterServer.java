@@ -29,7 +29,7 @@ public class RosterServer {
         if (OperatorCommand.isNamedBy(args)) {
             // What it has to say it prints; the engine would tell what servers tell.
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
-            System.exit(new OperatorCommand(System.out, System.err).run(args));
+            System.exit(new OperatorCommand(System.out, System.err, ProtectedMode::check).run(args));
         }
         builder().listeners(new JsonLogs()).run(args);
         StartGarbage.dropSoon();

@@ -10,9 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,6 +42,7 @@ public final class OperatorCommand {
 
     private final PrintStream out;
     private final PrintStream err;
+    private final Consumer<Environment> startCheck;
 
     @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Say this.")
     boolean help;
@@ -54,8 +57,14 @@ public final class OperatorCommand {
     }
 
     public OperatorCommand(PrintStream out, PrintStream err) {
+        this(out, err, _ -> {});
+    }
+
+    /** @param startCheck what a server asks of its settings before it starts, for {@code doctor} to ask the same */
+    public OperatorCommand(PrintStream out, PrintStream err, Consumer<Environment> startCheck) {
         this.out = out;
         this.err = err;
+        this.startCheck = startCheck;
     }
 
     /** Tells whether these arguments name a command, and are not settings of the server. */
@@ -76,6 +85,7 @@ public final class OperatorCommand {
         ConfigCommand config = new ConfigCommand();
         return new CommandLine(this).addSubcommand(new BackupCommand()).addSubcommand(new RestoreCommand())
                 .addSubcommand(new BackupsCommand())
+                .addSubcommand(new DoctorCommand(random, startCheck))
                 .addSubcommand(new ForceNewClusterCommand()).addSubcommand(new MembersCommand())
                 .addSubcommand(new ClusterCommand(out))
                 .addSubcommand(new CommandLine(config).addSubcommand(new ConfigExportCommand(config))

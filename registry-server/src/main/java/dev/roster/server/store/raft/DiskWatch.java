@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link #refuses} and {@link #hasRoom} may be called by any thread, everything else by one.
  */
-final class DiskWatch {
+public final class DiskWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
     /** Room for three files that Atomix wants, and as much again for what is under way and a small snapshot. */
-    static final long LOW_BYTES = 6L * RaftNode.SEGMENT_BYTES;
+    public static final long LOW_BYTES = 6L * RaftNode.SEGMENT_BYTES;
 
     /** A little more ends the state than begins it, so that it does not come and go. */
-    static final long ENOUGH_BYTES = 8L * RaftNode.SEGMENT_BYTES;
+    public static final long ENOUGH_BYTES = 8L * RaftNode.SEGMENT_BYTES;
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -1,0 +1,149 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.doctor.Doctor;
+import dev.roster.server.doctor.Machine;
+import dev.roster.server.doctor.MemberAccess;
+import dev.roster.server.doctor.Report;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** Says whether this machine and its settings are fit for a member. Its exit codes begin behind those that all commands have. */
+@Command(name = "doctor", preprocessor = DoctorCommand.Settings.class, description = {
+        "Looks at settings, versions, memory, disk, clock, ports and certificates, and says what to do.",
+        "Reads roster.yaml, the environment and --name=value as the server does. With credentials it also asks members.",
+        "Exit code 0: all is good, 3: a warning, 4: something is bad."}, footer = "%nExample: bin/roster doctor --roster.data-dir=/var/lib/roster --token-file=reader.token")
+final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
+    private static final int WARNING = 3;
+    private static final int BAD = 4;
+
+    @Option(names = "--format", paramLabel = "text|json", converter = Form.class, description = "For people or for programs; text if none is given.")
+    private String format = "text";
+
+    @Option(names = "--url", paramLabel = "ADDRESS", split = ",", description = "Members to ask; that of the settings if none is given.")
+    private List<String> urls = new ArrayList<>();
+
+    @Option(names = "--user", paramLabel = "NAME", description = "Who asks; admin if nobody is given.")
+    private String user = "admin";
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "Has the user's password in its first line.")
+    private @Nullable Path passwordFile;
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "Has a token in its first line, in place of user and password.")
+    private @Nullable Path tokenFile;
+
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "Certificates in PEM of the authorities to trust with a server that has TLS.")
+    private @Nullable String caFile;
+
+    private final List<String> settings = new ArrayList<>();
+    private final SecureRandom random;
+    private final Consumer<Environment> startCheck;
+    private int exitCode;
+
+    /** Takes the settings of the server out of the arguments. Their names have a dot, those of options have none. */
+    static final class Settings implements IParameterPreprocessor {
+        private static final Pattern SETTING = Pattern.compile("--[^=.]+\\.[^=]+=(?s:.*)");
+
+        @Override
+        public boolean preprocess(Stack<String> arguments, CommandSpec command, @Nullable ArgSpec argument,
+                Map<String, Object> info) {
+            List<String> found = List.copyOf(arguments).reversed().stream().filter(SETTING.asMatchPredicate()).toList();
+            ((DoctorCommand) command.userObject()).settings.addAll(found);
+            arguments.removeAll(found);
+            return false;
+        }
+    }
+
+    /** Takes the names of the formats. */
+    static final class Form implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            if (!List.of("text", "json").contains(value)) {
+                throw new TypeConversionException("'" + value + "' is neither text nor json");
+            }
+            return value;
+        }
+    }
+
+    DoctorCommand(SecureRandom random, Consumer<Environment> startCheck) {
+        this.random = random;
+        this.startCheck = startCheck;
+    }
+
+    @Override
+    public String call() throws IOException, OperatorCommand.Refused {
+        MemberAccess access = access();
+        Report report = new Doctor(Machine.present(), InstantSource.system(), System::nanoTime, random, startCheck)
+                .examine(new StandardEnvironment(), settings, access);
+        exitCode = switch (report.verdict()) {
+            case SKIPPED, GOOD -> 0;
+            case WARNING -> WARNING;
+            case BAD -> BAD;
+        };
+        return format.equals("json") ? report.json() : report.text();
+    }
+
+    @Override
+    public int getExitCode() {
+        return exitCode;
+    }
+
+    /** No password is tried that was not named: an old one would count as a guess. */
+    private @Nullable MemberAccess access() throws IOException, OperatorCommand.Refused {
+        List<URI> members = new ArrayList<>();
+        for (String url : urls) {
+            if (!url.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?(/[\\w.~-]+)*/?")
+                    || URI.create(url).getHost() == null) {
+                throw new OperatorCommand.Refused("--url has '" + url.replaceFirst("//.*@", "//…@")
+                        + "', expected scheme, host and port, such as https://roster-a.example.org:7400.");
+            }
+            members.add(URI.create(url.replaceFirst("/$", "")));
+        }
+        if (tokenFile != null) {
+            String token = secret(tokenFile);
+            if (!token.matches("[!-~]+")) {
+                throw new OperatorCommand.Refused("The first line of " + tokenFile + " is no token.");
+            }
+            return new MemberAccess(ServerConnection.client(caFile), members, "Bearer " + token);
+        }
+        if (passwordFile != null) {
+            return new MemberAccess(ServerConnection.client(caFile), members, "Basic " + Base64.getEncoder()
+                    .encodeToString((user + ":" + secret(passwordFile)).getBytes(StandardCharsets.UTF_8)));
+        }
+        if (!members.isEmpty()) {
+            throw new OperatorCommand.Refused(
+                    "--url needs credentials of a reader: --user=… with --password-file=…, or --token-file=….");
+        }
+        return null;
+    }
+
+    private static String secret(Path file) throws IOException, OperatorCommand.Refused {
+        if (!Files.isRegularFile(file)) {
+            throw new OperatorCommand.Refused("There is no file " + file + ". Name one with a password or a token.");
+        }
+        return Files.readString(file).strip().lines().findFirst().orElse("");
+    }
+}

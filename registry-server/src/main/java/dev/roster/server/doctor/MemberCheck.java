@@ -1,0 +1,252 @@
+package dev.roster.server.doctor;
+
+import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.cluster.MemberUsage;
+import dev.roster.server.doctor.Finding.Level;
+import dev.roster.server.store.DataVersion;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.security.cert.CertificateExpiredException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSession;
+import org.springframework.core.NestedExceptionUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What running members say of themselves and their cluster. It only reads. For one round of questions, by one thread. */
+final class MemberCheck {
+    private static final String CHECK = "members";
+    private static final String STATUS = "/api/v1/cluster";
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final int MAX_ANSWER_BYTES = 1 << 20;
+
+    /** Together a little more than a second, in which every clock turns once. */
+    private static final int CLOCK_QUESTIONS = 7;
+    private static final Duration CLOCK_PAUSE = Duration.ofMillis(170);
+
+    private static final int FULL_PERCENT = 80;
+
+    private final MemberAccess access;
+    private final InstantSource clock;
+    private final Consumer<Duration> pause;
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** An answer with another status than 200. */
+    private static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final int status;
+
+        RefusedException(int status) {
+            super("status " + status);
+            this.status = status;
+        }
+
+        boolean isAboutCredentials() {
+            return status == 401 || status == 403;
+        }
+    }
+
+    MemberCheck(MemberAccess access, InstantSource clock, Consumer<Duration> pause) {
+        this.access = access;
+        this.clock = clock;
+        this.pause = pause;
+    }
+
+    List<Finding> ask(List<URI> urls) {
+        List<ClusterStatus> answers = new ArrayList<>();
+        for (URI url : urls) {
+            try {
+                HttpResponse<byte[]> answer = get(url, STATUS);
+                ClusterStatus status = read(answer, ClusterStatus.class);
+                if (answers.isEmpty()) {
+                    findings.add(presence(status));
+                    findings.add(versions(status));
+                    usage(url);
+                } else if (!Objects.equals(status.cluster(), answers.getFirst().cluster())) {
+                    findings.add(Finding.bad(CHECK, status.member() + " at " + url + " is of the cluster "
+                            + status.cluster(),
+                            "that of " + answers.getFirst().member() + ", "
+                                    + answers.getFirst().cluster(),
+                            "Look at its settings and its data directory (docs/operating/recovery.md)."));
+                }
+                answers.add(status);
+                Optional<SSLSession> tls = answer.sslSession();
+                if (tls.isPresent()) {
+                    findings.add(CertificateCheck.validity(status.member() + " shows",
+                            CertificateCheck.known(tls.get().getPeerCertificates()), clock.instant(),
+                            "Renew it in the files of server.ssl of that member."));
+                }
+                findings.add(compareClock(url, status.member()));
+            } catch (IOException e) {
+                findings.add(failure(url, e));
+                if (e instanceof RefusedException refused && refused.isAboutCredentials()) {
+                    // Each further try would count as a guess.
+                    return findings;
+                }
+            }
+        }
+        answers.stream().findFirst().map(first -> first.members().stream().map(ClusterStatus.Member::id)
+                .filter(id -> answers.stream().noneMatch(answer -> answer.member().equals(id)))
+                .collect(Collectors.joining(", "))).filter(rest -> !rest.isEmpty())
+                .ifPresent(rest -> findings.add(Finding.skipped("clock", "that of " + rest + " was not compared",
+                        "Name the addresses of all members in --url, parted by commas.")));
+        return findings;
+    }
+
+    private static Finding failure(URI url, IOException failure) {
+        String expected = "an answer";
+        if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof CertificateExpiredException) {
+            return Finding.bad("certificate", url + " shows one that has expired", "one that is valid now",
+                    "Renew it in the files of server.ssl of that member.");
+        }
+        return switch (failure) {
+            case RefusedException refused when refused.isAboutCredentials() -> Finding.bad(CHECK,
+                    url + " refuses the credentials with " + refused.getMessage(), expected,
+                    "Give those of a reader of the whole cluster: --user with --password-file, or --token-file.");
+            case SSLHandshakeException _ -> Finding.bad(CHECK, url + " is not trusted: " + Words.reason(failure),
+                    expected,
+                    "Call it by a name in its certificate with --url, and name its authority with --ca-file.");
+            case ConnectException _ -> Finding.bad(CHECK, "nobody answers at " + url, expected,
+                    "Start that member, or correct --url.");
+            default -> Finding.bad(CHECK, url + " does not answer as a member does: " + Words.reason(failure), expected,
+                    failure instanceof SSLException
+                            ? "Without TLS the address in --url begins with http."
+                            : "Look at its log. With TLS the address in --url begins with https.");
+        };
+    }
+
+    static Finding presence(ClusterStatus status) {
+        List<String> away = status.members().stream().filter(member -> !member.reachable())
+                .map(ClusterStatus.Member::id).toList();
+        long voters = status.members().stream().filter(ClusterStatus.Member::voter).count();
+        String found = "%s hears from %d of %d%s, and %s leads".formatted(status.member(),
+                status.members().size() - away.size(), status.members().size(),
+                away.isEmpty() ? "" : ", not from " + String.join(", ", away),
+                Objects.requireNonNullElse(status.leader(), "nobody"));
+        if (status.leader() == null) {
+            return Finding.bad(CHECK, found, "a leader", "Nothing can be written: bring back " + (voters / 2 + 1)
+                    + " of the " + voters + " voters (docs/operating/cluster.md).");
+        }
+        if (away.isEmpty() && voters % 2 == 0) {
+            return Finding.warning(CHECK, found, "an odd number of voters, not " + voters,
+                    "They survive no more losses than " + (voters - 1) + " do: add a member, or remove one.");
+        }
+        return new Finding(away.isEmpty() ? Level.GOOD : Level.WARNING, CHECK, found, "all, and a leader",
+                "Start those that are away, or remove them (docs/operating/cluster.md).");
+    }
+
+    static Finding versions(ClusterStatus status) {
+        List<ClusterStatus.Member> there = status.members().stream().filter(ClusterStatus.Member::reachable).toList();
+        int agreed = Objects.requireNonNullElse(status.dataVersion(), DataVersion.FIRST.number());
+        String found = there.stream().map(member -> member.id() + " runs " + program(member))
+                .collect(Collectors.joining(", ")) + "; the cluster writes data version " + agreed;
+        if (agreed > DataVersion.NEWEST.number()) {
+            return Finding.bad("versions", found, "at most " + DataVersion.NEWEST + ", which this program knows",
+                    "This program cannot be a member of that cluster: install the version that its members run.");
+        }
+        return new Finding(there.stream().map(MemberCheck::program).distinct().count() > 1 ? Level.WARNING : Level.GOOD,
+                "versions", found, "the same on all", "Finish the upgrade (docs/operating/upgrade.md).");
+    }
+
+    private static String program(ClusterStatus.Member member) {
+        return member.dataVersion() == null
+                ? "one of the first servers of 0.1.0"
+                : Objects.requireNonNullElse(member.version(), "no release") + " (data " + member.dataVersion() + ")";
+    }
+
+    private void usage(URI url) throws IOException {
+        try {
+            read(get(url, STATUS + "/usage"), ClusterUsage.class).members()
+                    .forEach(member -> findings.addAll(room(member)));
+        } catch (RefusedException e) {
+            findings.add(Finding.skipped("store-room", url + " does not tell it, with " + e.getMessage(),
+                    "The first servers of 0.1.0 cannot."));
+        }
+    }
+
+    static List<Finding> room(MemberUsage member) {
+        boolean full = member.stateBytes() >= member.maxStateBytes();
+        boolean nearly = member.stateBytes() * 100 > member.maxStateBytes() * FULL_PERCENT;
+        return List.of(
+                DataCheck.room("disk-room", member.member() + " has " + Words.size(member.diskFreeBytes()) + " free",
+                        member.diskFreeBytes(), member.diskFull()),
+                new Finding(full ? Level.BAD : nearly ? Level.WARNING : Level.GOOD, "store-room",
+                        "%s holds %s of %s".formatted(member.member(), Words.size(member.stateBytes()),
+                                Words.size(member.maxStateBytes())),
+                        FULL_PERCENT + " % at most",
+                        "A full store refuses new data: delete some, or give all members a larger heap"
+                                + " (docs/operating/recovery.md)."));
+    }
+
+    private Finding compareClock(URI url, String member) throws IOException {
+        Finding unknown = Finding.skipped("clock", member + " does not tell its time", "Ask it without a proxy.");
+        List<ClockDifference> told = new ArrayList<>();
+        for (int i = 0; i < CLOCK_QUESTIONS; i++) {
+            pause.accept(CLOCK_PAUSE);
+            Instant asked = clock.instant();
+            String date = get(url, STATUS).headers().firstValue("Date").orElse("");
+            Instant answered = clock.instant();
+            try {
+                told.add(ClockDifference.of(asked, DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from),
+                        answered));
+            } catch (DateTimeParseException e) {
+                return unknown;
+            }
+        }
+        return told.stream().reduce(ClockDifference::and).orElseThrow().judge(member);
+    }
+
+    private static <T> T read(HttpResponse<byte[]> answer, Class<T> type) throws IOException {
+        try {
+            return Optional.ofNullable(JsonMapper.shared().readValue(answer.body(), type))
+                    .orElseThrow(() -> new IOException("its answer is empty"));
+        } catch (JacksonException e) {
+            // Without its cause, which would quote whatever has answered.
+            throw new IOException("its answer is of another form");
+        }
+    }
+
+    private HttpResponse<byte[]> get(URI url, String path) throws IOException {
+        CompletableFuture<HttpResponse<byte[]>> call = access.client().sendAsync(
+                HttpRequest.newBuilder(URI.create(url + path)).header("Authorization", access.authorization()).build(),
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
+        try {
+            HttpResponse<byte[]> answer = call.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            if (answer.statusCode() != 200) {
+                throw new RefusedException(answer.statusCode());
+            }
+            return answer;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+        } catch (TimeoutException e) {
+            throw new IOException("silence for " + Words.time(PATIENCE));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted");
+        } finally {
+            call.cancel(true);
+        }
+    }
+}
