@@ -29,7 +29,8 @@ final class LauncherProject implements AutoCloseable {
         copy("bin/roster");
         copy("pom.xml");
         copy("registry-server/jvm.options");
-        for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages")) {
+        for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages",
+                "distribution")) {
             copy("bin/lib/" + part + ".sh");
         }
         for (var module : List.of("registry-api", "registry-client", "admin-ui", "registry-server")) {
