@@ -3,6 +3,8 @@ package dev.roster.client;
 import dev.roster.api.watch.AcknowledgementRequest;
 import dev.roster.client.Transport.Attempt;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,6 +25,7 @@ final class Acknowledgements {
     private final Supplier<Credentials> credentials;
     private final ScheduledExecutorService scheduler;
     private final ReentrantLock lock = new ReentrantLock();
+    private final Set<Hold> holds = new HashSet<>();
     private @Nullable Stream stream;
     private long taken;
     private long told;
@@ -78,11 +81,60 @@ final class Acknowledgements {
         tellWhatIsTaken();
     }
 
+    /** Has nothing told beyond what is taken in by now, until the hold is closed. */
+    AcknowledgementHold hold() {
+        lock.lock();
+        try {
+            Hold hold = new Hold(taken);
+            holds.add(hold);
+            return hold;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isHeld() {
+        lock.lock();
+        try {
+            return !holds.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private final class Hold implements AcknowledgementHold {
+        private final long revision;
+
+        Hold(long revision) {
+            this.revision = revision;
+        }
+
+        @Override
+        public void close() {
+            lock.lock();
+            try {
+                holds.remove(this);
+            } finally {
+                lock.unlock();
+            }
+            tellWhatIsTaken();
+        }
+    }
+
+    /** Returns the revision that may be told. Under the lock. */
+    private long free() {
+        long free = taken;
+        for (Hold hold : holds) {
+            free = Math.min(free, hold.revision);
+        }
+        return free;
+    }
+
     /** Has told what is not told yet, such as after a failure. */
     void tellWhatIsTaken() {
         lock.lock();
         try {
-            if (telling || stream == null || taken <= told) {
+            if (telling || stream == null || free() <= told) {
                 return;
             }
             telling = true;
@@ -120,11 +172,11 @@ final class Acknowledgements {
         lock.lock();
         try {
             Stream to = stream;
-            if (to == null || taken <= told) {
+            if (to == null || free() <= told) {
                 telling = false;
                 return null;
             }
-            return new Due(to, taken);
+            return new Due(to, free());
         } finally {
             lock.unlock();
         }

@@ -209,6 +209,11 @@ public final class RosterClient implements AutoCloseable {
         }
 
         @Override
+        public AcknowledgementHold holdAcknowledgements() {
+            return stream.holdAcknowledgements();
+        }
+
+        @Override
         public WatchStatus status() {
             return stream.status();
         }

@@ -44,6 +44,14 @@ public interface WatchOperations {
         return config(name, state -> {});
     }
 
+    /**
+     * Acknowledges no further change until the hold is closed. For a listener that hands its work to another thread: called there, it
+     * holds back the change that the listener is told of, so that whoever drains an instance waits for that work too.
+     */
+    default AcknowledgementHold holdAcknowledgements() {
+        throw new UnsupportedOperationException("holds are not supported by " + getClass().getName());
+    }
+
     /** Returns how the stream is doing. */
     WatchStatus status();
 }

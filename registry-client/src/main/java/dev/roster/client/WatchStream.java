@@ -109,6 +109,10 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         return health.status(followed.revision());
     }
 
+    AcknowledgementHold holdAcknowledgements() {
+        return acknowledgements.hold();
+    }
+
     void suggestSubscriber(String name) {
         if (!named && RosterClientBuilder.SUBSCRIBER.matcher(name).matches()) {
             subscriber = name;
@@ -239,8 +243,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         if (request.keys() != null) {
             return request;
         }
-        return new WatchRequest(request.services(), request.configs(), request.since(), request.client(),
-                streamSubscriber);
+        // A member takes the revision at which a stream resumes as acknowledged.
+        Long since = acknowledgements.isHeld() ? null : request.since();
+        return new WatchRequest(request.services(), request.configs(), since, request.client(), streamSubscriber);
     }
 
     private void read(WatchConnection stream, long atLeast) throws InterruptedException {

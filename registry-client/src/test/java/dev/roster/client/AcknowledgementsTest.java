@@ -10,6 +10,7 @@ import dev.roster.client.StubServer.Stream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +56,47 @@ class AcknowledgementsTest {
 
         await().atMost(SOON).untilAsserted(() -> assertThat(acknowledgements()).hasSize(2).last().asString()
                 .endsWith("{\"revision\":7}"));
+    }
+
+    @Test
+    void acknowledgesNoChangeFromTheOldestHoldOn() {
+        List<AcknowledgementHold> holds = new CopyOnWriteArrayList<>();
+        client.watch().service("stock", _ -> holds.add(client.watch().holdAcknowledgements()));
+        server.stream().send("snapshot", 5, snapshot(5)).send("change", 7, arrival(7));
+        await().atMost(SOON).until(() -> holds.size() == 2);
+        assertThat(acknowledgements()).isEmpty();
+
+        holds.getFirst().close();
+        await().atMost(SOON).untilAsserted(() -> assertThat(acknowledgements()).singleElement().asString()
+                .endsWith("{\"revision\":5}"));
+        holds.getLast().close();
+
+        await().atMost(SOON).untilAsserted(() -> assertThat(acknowledgements()).hasSize(2).last().asString()
+                .endsWith("{\"revision\":7}"));
+    }
+
+    @Test
+    void doesNotResumeWhileItHoldsBackSinceThatWouldAcknowledge() {
+        List<AcknowledgementHold> holds = new CopyOnWriteArrayList<>();
+        client.watch().service("stock", _ -> holds.add(client.watch().holdAcknowledgements()));
+        Stream first = server.stream().send("snapshot", 5, snapshot(5));
+        await().atMost(SOON).until(() -> holds.size() == 1);
+
+        first.end();
+        Stream second = server.stream();
+        assertThat(second.request()).doesNotContain("since");
+        holds.getFirst().close();
+        second.send("snapshot", 6, snapshot(6)).end();
+
+        assertThat(server.stream().request()).contains("\"since\":6");
+    }
+
+    private static String arrival(long revision) {
+        return """
+                {"revision": %1$d, "configs": [], "instances": [{"namespace": "default", "service": "stock", "id": "new", \
+                "instance": {"namespace": "default", "service": "stock", "id": "new", "host": "10.0.0.1", "port": 80, \
+                "secure": false, "flapping": false, "statusChanges": 0, "weight": 1, \
+                "registeredAt": "2026-01-01T00:00:00Z", "revision": %1$d}}]}""".formatted(revision);
     }
 
     @Test
