@@ -32,6 +32,10 @@
             <artifactId>admin-ui</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-client</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>
@@ -270,6 +274,10 @@
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.freemarker</groupId>
+            <artifactId>freemarker</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
             <scope>test</scope>
@@ -354,19 +362,6 @@
                     <systemPropertyVariables>
                         <roster.test.jvm>+${surefire.forkNumber}</roster.test.jvm>
                     </systemPropertyVariables>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
-                <configuration>
-                    <ignoredUsedUndeclaredDependencies combine.children="append">
-                        <!-- Comes with the console. Only tests use it here, but the scope test would take it out of the jar. -->
-                        <ignoredUsedUndeclaredDependency>dev.roster:registry-client</ignoredUsedUndeclaredDependency>
-                    </ignoredUsedUndeclaredDependencies>
-                    <ignoredNonTestScopedDependencies combine.children="append">
-                        <ignoredNonTestScopedDependency>dev.roster:registry-client</ignoredNonTestScopedDependency>
-                    </ignoredNonTestScopedDependencies>
                 </configuration>
             </plugin>
             <!-- The browser of page tests, which the console's own tests use, too. -->

@@ -251,6 +251,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void renderingIsAClientLikeAnyOther() {
+        check(classes().that().resideInAPackage(in("render")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("render"), in("config.format"), "dev.roster.api..",
+                        "dev.roster.client..", "freemarker..", "org.yaml.snakeyaml..", "io.micrometer.core.."))
+                .because("it runs on the hosts of other programs, where there is no store"));
+    }
+
+    @Test
     void theWebKnowsOfTheStoreOnlyWhyItRefused() {
         DescribedPredicate<JavaClass> facts = describe("refusals of the store and what they carry",
                 type -> type.getPackageName().equals(in("store")) && (type.isAssignableTo(RuntimeException.class)

@@ -94,7 +94,7 @@ public final class OperatorCommand {
                 .addSubcommand(new JoinTokenCommand(random)).addSubcommand(new MasterKeyCommand(random))
                 .addSubcommand(new SecretsCommand()).addSubcommand(new AuditCommand())
                 .addSubcommand(new AccessCommand()).addSubcommand(new AppCommand())
-                .addSubcommand(new TakeOverCommand(out))
+                .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
                 // What is given is meant as it is: the last of several, '@' for itself, and a value that looks like an option.
                 .setAllowOptionsAsOptionParameters(true).setAllowSubcommandsAsOptionParameters(true)
                 .setOverwrittenOptionsAllowed(true).setExpandAtFiles(false)

@@ -1,0 +1,264 @@
+package dev.roster.server.render;
+
+import dev.roster.client.AcknowledgementHold;
+import dev.roster.client.RosterClient;
+import dev.roster.server.render.FileReport.Outcome;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings one file up to date, once or whenever what it shows has changed. One thread does that; threads of the client only note
+ * changes. A change of a service is not acknowledged before an attempt that began after it has succeeded.
+ */
+final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(FileKeeper.class);
+
+    private final FileDefinition file;
+    private final RosterClient client;
+    private final LongSupplier nanoTime;
+    private final FollowedInputs inputs;
+    private final Destination destination;
+    private volatile FileReport report;
+    private volatile int keptServices;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition wake = lock.newCondition();
+    private final Schedule schedule;
+    private boolean closed;
+
+    /** For the first change that no attempt has taken in, and for the first that one has taken in without success so far. */
+    private @Nullable AcknowledgementHold waiting;
+    private @Nullable AcknowledgementHold attempted;
+
+    /** Since when something is not in the file, null while all is. */
+    private @Nullable Long behindSince;
+
+    FileKeeper(FileDefinition file, RosterClient client, LongSupplier nanoTime) {
+        this.file = file;
+        this.client = client;
+        this.nanoTime = nanoTime;
+        this.destination = new Destination(file);
+        this.schedule = new Schedule(file.minWait(), file.maxWait());
+        this.report = new FileReport(file.name(), file.to(), Outcome.WAITING,
+                file.to() + " has not been rendered yet.");
+        this.behindSince = nanoTime.getAsLong();
+        this.inputs = new FollowedInputs(client, file, this);
+    }
+
+    FileReport report() {
+        return report;
+    }
+
+    /** Returns how many services are in the file with instances that they have no more. */
+    int keptServices() {
+        return keptServices;
+    }
+
+    double secondsBehind() {
+        lock.lock();
+        try {
+            return behindSince == null ? 0 : (nanoTime.getAsLong() - behindSince) / 1e9;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void changed() {
+        lock.lock();
+        try {
+            long now = nanoTime.getAsLong();
+            schedule.changed(now);
+            if (behindSince == null) {
+                behindSince = now;
+            }
+            wake.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void serviceChanged() {
+        lock.lock();
+        try {
+            if (waiting == null && !closed) {
+                waiting = client.watch().holdAcknowledgements();
+            }
+            changed();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Keeps the file current until the thread is interrupted, and tells of each attempt. */
+    void keep(Consumer<FileReport> told) throws InterruptedException {
+        while (true) {
+            begin();
+            FileReport made = attempt();
+            report = made;
+            told.accept(made);
+            if (made.outcome() == Outcome.WRITTEN) {
+                Thread.sleep(file.settle());
+            }
+            end(made.outcome().isCurrent());
+            awaitDue();
+        }
+    }
+
+    // The edge of the thread: what nobody foresaw must not leave the file as it is for good.
+    private FileReport attempt() throws InterruptedException {
+        try {
+            return apply(inputs.render(!destination.exists()));
+        } catch (RenderFailure e) {
+            return failed(e, destination.explain(e));
+        } catch (RuntimeException e) {
+            log.error("Rendering {} failed", file.to(), e);
+            return report(Outcome.WRITE_FAILED, file.to() + " was not rendered: " + e.getClass().getName() + ".");
+        }
+    }
+
+    /** Renders the file once, as soon as the servers have told what it needs. */
+    FileReport once(Duration patience) throws InterruptedException {
+        try {
+            return apply(awaitContent(patience));
+        } catch (RenderFailure e) {
+            return failed(e, destination.explain(e));
+        }
+    }
+
+    /** Does what {@link #once} does up to the content, and neither writes nor runs anything. */
+    Renderer.Preview preview(Duration patience) throws InterruptedException {
+        try {
+            String content = awaitContent(patience);
+            return new Renderer.Preview(destination.has(content)
+                    ? report(Outcome.UNCHANGED, file.to() + " is up to date.")
+                    : report(Outcome.WRITTEN,
+                            file.to() + " would be " + (destination.exists() ? "replaced." : "made.")),
+                    content);
+        } catch (RenderFailure e) {
+            return new Renderer.Preview(failed(e, e.getMessage() + (e.detail().isEmpty() ? "" : ": " + e.detail())),
+                    "");
+        }
+    }
+
+    private String awaitContent(Duration patience) throws RenderFailure, InterruptedException {
+        long start = nanoTime.getAsLong();
+        while (true) {
+            begin();
+            try {
+                return inputs.render(false);
+            } catch (RenderFailure e) {
+                long left = patience.toNanos() - (nanoTime.getAsLong() - start);
+                if (e.outcome() != Outcome.WAITING || left <= 0) {
+                    throw e;
+                }
+                awaitChange(left);
+            }
+        }
+    }
+
+    private FileReport apply(String content) throws RenderFailure, InterruptedException {
+        Set<String> kept = inputs.kept();
+        boolean written = destination.apply(content);
+        keptServices = kept.size();
+        String text = file.to()
+                + (written ? " was written" + (file.reload() == null ? "." : " and reloaded.") : " is up to date.");
+        return report(written ? Outcome.WRITTEN : Outcome.UNCHANGED,
+                kept.isEmpty() ? text : text + " It keeps the last instances of " + kept + ": there is none to call.");
+    }
+
+    private FileReport failed(RenderFailure failure, String why) {
+        return report(failure.outcome(),
+                file.to() + (failure.outcome() == Outcome.RELOAD_FAILED ? " was written, but " : " stays as it is: ")
+                        + why + (why.endsWith(".") ? "" : "."));
+    }
+
+    private FileReport report(Outcome outcome, String text) {
+        return new FileReport(file.name(), file.to(), outcome, text);
+    }
+
+    private void begin() {
+        lock.lock();
+        try {
+            schedule.begun();
+            if (attempted == null) {
+                attempted = waiting;
+            } else {
+                // The older one holds back what this one does, and ends with the same success.
+                release(waiting);
+            }
+            waiting = null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void end(boolean current) {
+        lock.lock();
+        try {
+            if (current) {
+                schedule.succeeded();
+                release(attempted);
+                attempted = null;
+                behindSince = schedule.hasChanges() ? nanoTime.getAsLong() : null;
+            } else {
+                schedule.failed(nanoTime.getAsLong());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitDue() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            long left = schedule.left(nanoTime.getAsLong()).orElse(Long.MAX_VALUE);
+            while (left > 0) {
+                var _ = wake.awaitNanos(left);
+                left = schedule.left(nanoTime.getAsLong()).orElse(Long.MAX_VALUE);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitChange(long nanos) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            long left = nanos;
+            while (!schedule.hasChanges() && left > 0) {
+                left = wake.awaitNanos(left);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static void release(@Nullable AcknowledgementHold hold) {
+        if (hold != null) {
+            hold.close();
+        }
+    }
+
+    /** Stops following. For the thread that has rendered. */
+    @Override
+    public void close() {
+        inputs.close();
+        lock.lock();
+        try {
+            closed = true;
+            release(waiting);
+            release(attempted);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package dev.roster.server.render;
+
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.kv.KeyEntry;
+import dev.roster.api.registry.Instance;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a template reads. A namespace that is null is that of the client. */
+interface Inputs {
+
+    /** Returns the instances of a service that are to be called, by id. */
+    List<Instance> callable(@Nullable String namespace, String service) throws TemplateRefusal;
+
+    /** Returns all instances of a service, by id. */
+    List<Instance> instances(@Nullable String namespace, String service) throws TemplateRefusal;
+
+    Optional<ConfigItem> config(@Nullable String namespace, String name) throws TemplateRefusal;
+
+    Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateRefusal;
+
+    /** Returns the keys that begin alike, in their order. */
+    List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateRefusal;
+}

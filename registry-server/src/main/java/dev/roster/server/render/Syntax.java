@@ -1,0 +1,77 @@
+package dev.roster.server.render;
+
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.TextQuotes;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** How the reader of a file takes its characters, and so what a value may have and how it is quoted. */
+enum Syntax {
+    NGINX, HAPROXY, ENV, JSON, YAML, TOML, PROPERTIES, TEXT;
+
+    /** What a caller without the right to read secrets is told in place of one. */
+    static final String MASKED = "{cipher}***";
+
+    static final String MASKED_REFUSAL = "a secret is masked. Use a token that may read the secrets of its namespace";
+
+    /** Ends no word, quote or line and begins no variable or comment, be it within quotes or outside. */
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:/@+\\[\\]-]*");
+
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
+
+    /** Returns a value that is to be written as it is. */
+    String plain(String value) throws TemplateRefusal {
+        if (value.contains(MASKED)) {
+            throw new TemplateRefusal(MASKED_REFUSAL);
+        }
+        if (this == TEXT) {
+            return line(value);
+        }
+        if (!WORD.matcher(value).matches()) {
+            throw new TemplateRefusal("the value has characters other than letters, digits and ._:/@+[]-, which could"
+                    + " mean something in the syntax " + this + ". Write it as ${quote(…)}", value);
+        }
+        return value;
+    }
+
+    /** Returns a value as one word of this syntax, quotes and all. */
+    String quote(String value) throws TemplateRefusal {
+        return switch (this) {
+            case NGINX -> '"' + without('$', line(value)).replaceAll("[\"\\\\]", "\\\\$0") + '"';
+            // A percent sign begins an expression wherever HAProxy expects a format, whatever the quotes.
+            case HAPROXY -> "'" + without('%', line(value)).replace("'", "'\\''") + "'";
+            // Within single quotes the readers of such files differ about backslashes, and none can have that quote.
+            case ENV -> line(value).contains("'") || value.contains("\\")
+                    ? '"' + value.replaceAll("[\"\\\\$`]", "\\\\$0") + '"'
+                    : "'" + value + "'";
+            case JSON -> TextQuotes.quote(DocumentFormat.JSON, value);
+            case YAML -> TextQuotes.quote(DocumentFormat.YAML, value);
+            case TOML -> TextQuotes.quote(DocumentFormat.TOML, value);
+            case PROPERTIES -> TextQuotes.quote(DocumentFormat.PROPERTIES, value);
+            case TEXT -> line(value);
+        };
+    }
+
+    private String line(String value) throws TemplateRefusal {
+        if (CONTROL.matcher(value).find()) {
+            throw new TemplateRefusal(
+                    "the value has a line break or another control character, which the syntax " + this
+                            + " can't quote. If it is meant to be several lines of the file, write it as ${…?no_esc}",
+                    value);
+        }
+        return value;
+    }
+
+    private String without(char sign, String value) throws TemplateRefusal {
+        if (value.indexOf(sign) >= 0) {
+            throw new TemplateRefusal("the value has a " + sign + ", which " + this
+                    + " would expand even within quotes. Replace it, as by ?replace('" + sign + "', '')", value);
+        }
+        return value;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

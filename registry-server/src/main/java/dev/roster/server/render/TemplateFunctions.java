@@ -1,0 +1,173 @@
+package dev.roster.server.render;
+
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.kv.KeyEntry;
+import dev.roster.api.registry.Instance;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentProperties;
+import freemarker.template.TemplateBooleanModel;
+import freemarker.template.TemplateMethodModelEx;
+import freemarker.template.TemplateModelException;
+import freemarker.template.TemplateNumberModel;
+import freemarker.template.TemplateScalarModel;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The functions of templates. They answer in maps, lists and texts, in an order that depends on the data alone. */
+final class TemplateFunctions {
+
+    /** The share of the heaviest instance: within what nginx and HAProxy take as a weight. */
+    private static final int FULL_SHARE = 100;
+
+    private final Inputs inputs;
+    private final GuardedOutput output;
+    private final Set<Instance> given = new LinkedHashSet<>();
+
+    @FunctionalInterface
+    private interface Lookup {
+        @Nullable
+        Object find(@Nullable String namespace, String name) throws TemplateRefusal;
+    }
+
+    TemplateFunctions(Inputs inputs, GuardedOutput output) {
+        this.inputs = inputs;
+        this.output = output;
+    }
+
+    Map<String, TemplateMethodModelEx> byName() {
+        Map<String, TemplateMethodModelEx> all = new HashMap<>();
+        add(all, "service", (namespace, name) -> instances(inputs.callable(namespace, name)));
+        add(all, "instances", (namespace, name) -> instances(inputs.instances(namespace, name)));
+        add(all, "config",
+                (namespace, name) -> inputs.config(namespace, name).map(TemplateFunctions::item).orElse(null));
+        add(all, "properties", this::properties);
+        add(all, "key", (namespace, key) -> {
+            Optional<KeyEntry> entry = inputs.key(namespace, key);
+            return entry.isPresent() ? text(entry.get()) : null;
+        });
+        add(all, "keys", this::keys);
+        all.put("quote", arguments -> output.quote(only("quote", arguments)));
+        all.put("envName", arguments -> envName(only("envName", arguments)));
+        return all;
+    }
+
+    private static void add(Map<String, TemplateMethodModelEx> all, String function, Lookup lookup) {
+        all.put(function, arguments -> {
+            if (arguments.isEmpty() || arguments.size() > 2) {
+                throw new TemplateRefusal(function + " takes a name, and a namespace if it is another one");
+            }
+            return lookup.find(arguments.size() == 2 ? argument(function, arguments.get(1)) : null,
+                    argument(function, arguments.getFirst()));
+        });
+    }
+
+    private static String only(String function, List<?> arguments) throws TemplateModelException {
+        if (arguments.size() != 1) {
+            throw new TemplateRefusal(function + " takes one value");
+        }
+        return argument(function, arguments.getFirst());
+    }
+
+    private static String argument(String function, @Nullable Object argument) throws TemplateModelException {
+        return switch (argument) {
+            case TemplateScalarModel text -> text.getAsString();
+            case TemplateNumberModel number -> number.getAsNumber().toString();
+            case TemplateBooleanModel truth -> String.valueOf(truth.getAsBoolean());
+            case null -> throw new TemplateRefusal("what " + function
+                    + " is given is missing. Make it, correct its name, or give a default after an exclamation mark");
+            default -> throw new TemplateRefusal(function + " takes a text, a number or a truth value");
+        };
+    }
+
+    /** Returns an instance that the template was given and that has this value, so that a person knows whom to ask. */
+    Optional<Instance> ownerOf(String value) {
+        return given.stream().filter(instance -> instance.metadata().containsValue(value)
+                || instance.metadata().containsKey(value) || instance.tags().contains(value)
+                || Arrays.asList(instance.id(), instance.zone(), instance.cluster(), instance.version())
+                        .contains(value))
+                .findFirst();
+    }
+
+    private List<Map<String, Object>> instances(List<Instance> instances) {
+        given.addAll(instances);
+        double heaviest = instances.stream().mapToDouble(Instance::weight).max().orElse(0);
+        return instances.stream().map(instance -> instance(instance, heaviest)).toList();
+    }
+
+    private static Map<String, Object> instance(Instance instance, double heaviest) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        String host = instance.host();
+        fields.put("id", instance.id());
+        fields.put("host", host);
+        fields.put("port", instance.port());
+        fields.put("address", (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port());
+        fields.put("secure", instance.secure());
+        fields.put("ports", new TreeMap<>(instance.ports()));
+        fields.put("status", instance.status().name().toLowerCase(Locale.ROOT));
+        fields.put("healthy", instance.status().isHealthy());
+        fields.put("weight", instance.weight());
+        fields.put("share",
+                heaviest == 0 ? FULL_SHARE : Math.max(1, Math.round(FULL_SHARE * instance.weight() / heaviest)));
+        Optional.ofNullable(instance.zone()).ifPresent(zone -> fields.put("zone", zone));
+        Optional.ofNullable(instance.cluster()).ifPresent(cluster -> fields.put("cluster", cluster));
+        Optional.ofNullable(instance.version()).ifPresent(version -> fields.put("version", version));
+        fields.put("tags", instance.tags());
+        fields.put("metadata", new TreeMap<>(instance.metadata()));
+        return fields;
+    }
+
+    private static Map<String, Object> item(ConfigItem item) {
+        return new TreeMap<>(Map.of("content", item.content(), "version", item.version(), "format",
+                item.format().name().toLowerCase(Locale.ROOT)));
+    }
+
+    private @Nullable Map<String, String> properties(@Nullable String namespace, String name) throws TemplateRefusal {
+        ConfigItem item = inputs.config(namespace, name).orElse(null);
+        if (item == null) {
+            return null;
+        }
+        DocumentFormat format = DocumentFormat.valueOf(item.format().name());
+        DocumentProperties read = DocumentProperties.read(format, item.content());
+        if (format == DocumentFormat.XML || format == DocumentFormat.TEXT || !read.complete()) {
+            throw new TemplateRefusal("the item '" + name + "' is XML or plain text, or has too many properties."
+                    + " Read it as config(…).content");
+        }
+        Map<String, String> properties = new LinkedHashMap<>();
+        // Later documents are for profiles, of which a file has none.
+        read.properties().stream().filter(property -> property.document() == 0)
+                .forEach(property -> properties.put(property.path(), property.value()));
+        return properties;
+    }
+
+    private Map<String, String> keys(@Nullable String namespace, String prefix) throws TemplateRefusal {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (KeyEntry entry : inputs.keys(namespace, prefix)) {
+            values.put(entry.key().startsWith(prefix) ? entry.key().substring(prefix.length()) : entry.key(),
+                    text(entry));
+        }
+        return values;
+    }
+
+    private static String text(KeyEntry entry) throws TemplateRefusal {
+        String value = entry.value();
+        if (value == null) {
+            throw new TemplateRefusal("the value of the key '" + entry.key() + "' is no text");
+        }
+        return value;
+    }
+
+    /** Makes {@code DB_HOSTS_0} of {@code db.hosts[0]}. */
+    private static String envName(String name) {
+        String letters = name.replace("]", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
+        return letters.isEmpty() || Character.isDigit(letters.charAt(0)) ? "_" + letters : letters;
+    }
+}
