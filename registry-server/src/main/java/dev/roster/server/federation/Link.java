@@ -89,6 +89,8 @@ public final class Link {
         Set<Key> named = new HashSet<>();
         /** When the other data center was last as the copies are, at the earliest. */
         long currentAt;
+        /** When the snapshot under way was asked for. */
+        long snapshotAt;
         @Nullable
         Duration lag;
         /** Memory that the copies take. */
@@ -157,7 +159,7 @@ public final class Link {
         if (!source.name().equals(page.datacenter())) {
             throw new IOException("the data center that answers calls itself " + page.datacenter());
         }
-        if (!(page.snapshot() ? storePart(from, page) : storeChanges(from, page))) {
+        if (!(page.snapshot() ? storePart(from, page, asked) : storeChanges(from, page))) {
             progress = null;
             return false;
         }
@@ -182,13 +184,14 @@ public final class Link {
     }
 
     /** Copies stay until the last part has not named them, so callers never find fewer instances than there are. */
-    private boolean storePart(Progress from, FollowedChanges page) throws IOException {
+    private boolean storePart(Progress from, FollowedChanges page, long asked) throws IOException {
         FollowPosition before = from.position;
         FollowPosition now = page.position();
         if (before == null || before.after() == null || before.revision() != now.revision()
                 || !before.history().equals(now.history())) {
             log.info("Taking a snapshot of data center {} at its revision {}", source.name(), now.revision());
             from.named = new HashSet<>();
+            from.snapshotAt = asked;
         }
         if (!commit(from, writes(page, from.named::add), null)) {
             return false;
@@ -204,6 +207,7 @@ public final class Link {
             removals = removals(from.named, page.refused());
         }
         from.named = new HashSet<>();
+        from.currentAt = from.snapshotAt;
         return commit(from, List.of(), now);
     }
 

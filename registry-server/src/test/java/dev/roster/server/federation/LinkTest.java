@@ -61,7 +61,7 @@ class LinkTest {
                 }).round();
                 case 3, 4 -> east.ask();
                 case 5 -> {
-                    west.register("billing", id, step, InstanceStatus.DOWN, Map.of());
+                    west.register("billing", id, step, InstanceStatus.DRAINING, Map.of());
                     truth.remove(id);
                 }
                 case 6 -> {

@@ -19,7 +19,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 class HandlerRulesTest extends ServerTest {
 
     /** What changes something all the time and by itself; in the audit log it would hide everything else. */
-    private static final Set<String> NOT_AUDITED = Set.of("heartbeat", "heartbeats", "{check}", "watch",
+    private static final Set<String> NOT_AUDITED = Set.of("heartbeat", "heartbeats", "{check}", "watch", "datacenters",
             "config-reports", "check", "sessions", "claims", "counters", "items", "take", "arrivals", "keep-alive");
 
     @Autowired

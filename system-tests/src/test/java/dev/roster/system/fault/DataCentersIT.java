@@ -3,10 +3,15 @@ package dev.roster.system.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.api.federation.DataCenterLink;
+import dev.roster.api.federation.DataCenters;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceInstances;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.test.FreePorts;
+import dev.roster.test.RosterCluster;
+import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,12 +31,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Two data centers follow each other's services, and east follows the configuration of west's staging, with TLS. The links between them
- * swallow everything for a while. With {@code -Droster.datacenters.long=true} east is also killed meanwhile, and there are more changes.
+ * swallow everything for a while. With {@code -Droster.datacenters.long=true} there are more changes, east is killed
+ * meanwhile, and in the end it starts without its settings.
  */
 class DataCentersIT {
     private static final boolean LONG = Boolean.getBoolean("roster.datacenters.long");
@@ -92,6 +99,52 @@ class DataCentersIT {
             toWest.breakConnections();
             line.open();
             afterTheCut(east, west);
+            if (LONG) {
+                east.server.stop();
+                east.server.restart();
+                soon().until(() -> stock(east).isEmpty());
+            }
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "roster.datacenters.long", matches = "true")
+    void aNewLeaderGoesOnWhereTheOldOneWasKilled(@TempDir Path folder) throws Exception {
+        try (DataCenter west = new DataCenter(null)) {
+            String[] ofEast = settings(folder, "east", "west", west.server.address().toString());
+            try (RosterCluster east = RosterCluster.start(3,
+                    member -> Stream.of(ofEast).map(setting -> setting.split("=", 2))
+                            .forEach(setting -> member.property(setting[0], setting[1])))) {
+                RosterProcess leader = east.awaitLeader();
+                west.server.start(
+                        settings(folder, "west", "east", Stream.concat(Stream.of(leader), east.followers().stream())
+                                .map(member -> member.address().toString()).collect(Collectors.joining(","))));
+                Files.writeString(folder.resolve("east.token"), east.token());
+                west.awaitReady(folder.resolve("west.token"));
+                awaitLinks("connected", west);
+                var _ = east.client().watch().service("stock", this::noteOrder);
+
+                for (int i = 0; i < CHANGES; i++) {
+                    change(west);
+                    if (i == CHANGES / 2) {
+                        leader.kill();
+                    }
+                }
+
+                soon().untilAsserted(() -> assertThat(east.client().registry().get("stock").instances().stream()
+                        .collect(Collectors.toMap(Instance::id, Instance::port))).isEqualTo(ports));
+                assertThat(overtaken).isEmpty();
+                awaitLinks("connected", west);
+                for (RosterProcess member : east.members().stream().filter(RosterProcess::isRunning).toList()) {
+                    assertThat(member.log()).doesNotContain("Taking a snapshot");
+                    RosterClient asked = east.clientOf(List.of(member.address()));
+                    soon().untilAsserted(() -> {
+                        DataCenters links = asked.api().ask(ApiCall.get("/datacenters"), DataCenters.class);
+                        assertThat(List.of(links.follows().getFirst().link(), links.followers().getFirst()))
+                                .allMatch(link -> link.state() == DataCenterLink.State.CONNECTED);
+                    });
+                }
+            }
         }
     }
 
