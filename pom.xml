@@ -100,6 +100,7 @@
         <re2j.version>1.8</re2j.version>
         <snappy.version>1.1.10.12</snappy.version>
         <spring-core-test.version>7.0.11</spring-core-test.version>
+        <standardwebhooks.version>1.3.0</standardwebhooks.version>
         <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
         <sshd.version>2.20.1</sshd.version>
         <nacos.version>2.5.2</nacos.version>
@@ -387,6 +388,11 @@
                 <version>${aws-sdk.version}</version>
             </dependency>
 
+            <dependency>
+                <groupId>com.standardwebhooks</groupId>
+                <artifactId>standardwebhooks</artifactId>
+                <version>${standardwebhooks.version}</version>
+            </dependency>
             <!-- Namespaces that follow Git (docs/internals/decisions/0025-git.md). sshd-osgi holds sshd-core and sshd-common. -->
             <dependency>
                 <groupId>org.eclipse.jgit</groupId>

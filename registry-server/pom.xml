@@ -282,6 +282,12 @@
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Verifies the signatures of notifications. -->
+        <dependency>
+            <groupId>com.standardwebhooks</groupId>
+            <artifactId>standardwebhooks</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- An identity provider for the tests. -->
         <dependency>
             <groupId>org.springframework.security</groupId>

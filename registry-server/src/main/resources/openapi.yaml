@@ -4948,6 +4948,52 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/notifications:
+    get:
+      operationId: getNotifications
+      tags: [cluster]
+      summary: How the receivers of notifications stand
+      description: >-
+        Asks the leader, which sends. If it cannot be asked, the member that is called tells what it holds itself. Addresses and
+        secrets of receivers are never shown. Role admin.
+      responses:
+        '200':
+          description: The receivers, none if none is set up
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NotificationStatus'}
+              example: {member: roster-0, receivers: [{name: chat, waiting: 0, sent: 12, dropped: 0, lastSentAt: '2026-03-02T09:30:00Z'}]}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/cluster/notifications/test:
+    post:
+      operationId: testNotifications
+      tags: [cluster]
+      summary: Send a test message to receivers
+      description: >-
+        The member that is called sends it, past whatever waits, and waits for the answers. The message is not repeated. Role admin.
+      parameters:
+        - {name: receiver, in: query, description: Name of one receiver; by default all get it, schema: {type: string}}
+      responses:
+        '200':
+          description: What each receiver made of it
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NotificationTest'}
+              example: {member: roster-0, results: [{receiver: chat, taken: false, failure: it answered 404}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/backup:
     get:
       operationId: backUp
@@ -8805,6 +8851,40 @@ components:
         overdue: {type: integer, format: int32, description: Those that nobody has kept alive in time}
         heldBack: {type: boolean, description: Whether the end of these is held back because they are so many}
         heldFor: {type: string, format: duration, description: For how long already; zero if it is not}
+
+    NotificationStatus:
+      type: object
+      required: [member, receivers]
+      properties:
+        member: {type: string, description: 'Who says so: the leader, unless it cannot be asked'}
+        receivers: {type: array, items: {$ref: '#/components/schemas/NotificationReceiver'}, description: Ordered by name}
+
+    NotificationReceiver:
+      type: object
+      required: [name, waiting, sent, dropped]
+      properties:
+        name: {type: string}
+        waiting: {type: integer, format: int32, description: Events that it has not taken yet}
+        sent: {type: integer, format: int64, description: Events that it has taken since the member started}
+        dropped: {type: integer, format: int64, description: Events that were given up since then}
+        lastSentAt: {type: string, format: date-time, description: When it took a message last}
+        failure: {type: string, description: Why the last attempt failed; absent if it did not}
+        failingSince: {type: string, format: date-time, description: Since when every attempt has failed}
+
+    NotificationTest:
+      type: object
+      required: [member, results]
+      properties:
+        member: {type: string, description: Who has sent the messages}
+        results: {type: array, items: {$ref: '#/components/schemas/NotificationTestResult'}, description: Ordered by receiver}
+
+    NotificationTestResult:
+      type: object
+      required: [receiver, taken]
+      properties:
+        receiver: {type: string}
+        taken: {type: boolean, description: Whether it has answered with success}
+        failure: {type: string, description: Why not}
 
     ClusterUsage:
       type: object

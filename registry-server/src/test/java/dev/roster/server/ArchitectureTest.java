@@ -243,6 +243,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void notificationsJoinFeaturesWithTheCluster() {
+        check(classes().that().resideInAPackage(in("notification")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("notification"), in("store"), in("argument"), in("security"),
+                        in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
+                        "io.micrometer.core.."))
+                .because("events are read from the history, so that no feature has to know who listens"));
+    }
+
+    @Test
     void outletsOfTheAuditLogKnowSecurityAlone() {
         check(classes().that().resideInAPackage(in("outlet")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("outlet"), in("security"), in("security.audit"), "javax.net.ssl..",

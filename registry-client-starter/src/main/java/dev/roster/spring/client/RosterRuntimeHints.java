@@ -8,6 +8,10 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
 import dev.roster.api.cluster.MemberRequest;
+import dev.roster.api.cluster.NotificationReceiver;
+import dev.roster.api.cluster.NotificationStatus;
+import dev.roster.api.cluster.NotificationTest;
+import dev.roster.api.cluster.NotificationTestResult;
 import dev.roster.api.cluster.RestoreResult;
 import dev.roster.api.config.AdoptedVersion;
 import dev.roster.api.config.AdoptionOverview;
@@ -190,6 +194,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
     private static final Class<?>[] WIRE = {MasterKeyRotation.class, SecretRotation.class, SecretKeys.class,
             SecretKey.class, AuditRecordChange.class, AuditVerification.class, AuditRecord.class, Page.class,
             Problem.class, ClusterStatus.class, LeaseStatus.class,
+            NotificationReceiver.class, NotificationStatus.class, NotificationTest.class, NotificationTestResult.class,
             MemberRequest.class, RestoreResult.class, AdoptedVersion.class, BindingError.class, ChangeSet.class,
             ChangeSetActionRequest.class, ChangeSetDraft.class, ChangeSetRequest.class, ChangeSetSummary.class,
             ChangeSetVerdict.class, ChangedConfig.class, ConfigAdoption.class, ConfigChangeRequest.class,

@@ -54,6 +54,13 @@ class ClusterPagesTest extends ConsoleTest {
     }
 
     @Test
+    void saysHowToSetUpAReceiverOfNotifications() {
+        signInAsAdmin().open("/console/cluster/notifications");
+
+        assertThat(shown()).contains("No receiver is set up", "roster.notifications.receivers");
+    }
+
+    @Test
     void restoresABackupAfterSayingWhatItHolds() throws Exception {
         signInAsAdmin().open("/console/cluster");
         byte[] backup = Downloads.save(browser, "Download a backup");

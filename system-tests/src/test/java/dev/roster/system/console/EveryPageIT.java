@@ -100,7 +100,8 @@ class EveryPageIT {
     Stream<DynamicTest> ofAllNamespaces() {
         return pages("/console",
                 List.of("/search?q=redis", "/search?q=settlement", "/search?q=nowhere", "/namespaces", "/cluster",
-                        "/cluster/members?do=add", "/cluster/restore", "/cluster/leases", "/datacenters", "/audit",
+                        "/cluster/members?do=add", "/cluster/restore", "/cluster/leases", "/cluster/notifications",
+                        "/datacenters", "/audit",
                         "/users",
                         "/users/cart-team", "/groups",
                         "/groups/reviewers", "/tokens", "/account"));

@@ -44,6 +44,18 @@ public final class GrayChanges {
         return before != null && had && !has ? status(item, before.baseVersion(), view) : Optional.empty();
     }
 
+    /** Returns what to follow to learn of the end of any gray release. */
+    public static KeyRange ended() {
+        return GrayReleases.GrayKeys.allEnded();
+    }
+
+    /** Returns the gray release that a change has ended, empty for any other change. */
+    public static Optional<GrayRelease> decodeEnd(KeyEvent event) {
+        return event.previous() == null && ended().contains(event.key())
+                ? Optional.ofNullable(read(GrayReleases.GrayKeys.item(event.key()), event.current()))
+                : Optional.empty();
+    }
+
     private static Optional<ItemStatus> status(ItemKey item, long version, Supplier<ReadView> view) {
         return new ConfigView(view.get()).findVersion(item, version).map(release -> new ItemStatus(item, release));
     }

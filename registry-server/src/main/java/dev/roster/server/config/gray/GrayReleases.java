@@ -365,6 +365,10 @@ public final class GrayReleases {
             return new ItemKey(new NamespaceName(parts[0]), new ItemName(parts[1]));
         }
 
+        static KeyRange allEnded() {
+            return KeyRange.prefix(ENDED);
+        }
+
         static KeyRange allEnded(NamespaceName namespace) {
             return KeyRange.prefix(ENDED + namespace + '/');
         }

@@ -1,0 +1,17 @@
+package dev.roster.api.cluster;
+
+import java.util.List;
+
+/**
+ * What came of test messages.
+ *
+ * @param member who has sent them
+ * @param results one for each receiver, ordered by name
+ */
+public record NotificationTest(String member, List<NotificationTestResult> results) {
+
+    /** Copies the list. */
+    public NotificationTest {
+        results = List.copyOf(results);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.roster.server.notification;
+
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.changeset.ReviewRequests;
+import dev.roster.server.config.gray.GrayChanges;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.config.gray.GrayRelease.GrayEvent;
+import dev.roster.server.store.KeyEvent;
+import dev.roster.server.store.KeyRange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the gray releases that went back and the requests for review among changes of the store. */
+final class ConfigEvents {
+    /** Most items of a change set that are named. */
+    private static final int MAX_ITEMS = 20;
+
+    private ConfigEvents() {}
+
+    static List<KeyRange> ranges() {
+        return List.of(ReviewRequests.range(), GrayChanges.ended());
+    }
+
+    static Optional<Event> decode(long revision, KeyEvent event) {
+        return ReviewRequests.decode(event).map(set -> review(revision, set)).or(() -> GrayChanges.decodeEnd(event)
+                .filter(release -> release.status() != GrayRelease.Status.PROMOTED)
+                .map(release -> rollback(revision, release)));
+    }
+
+    private static Event review(long revision, ChangeSet set) {
+        ChangeSetKey key = set.key();
+        return new Event(EventType.REVIEW_REQUESTED, key.namespace(), Long.toString(key.id()), revision,
+                set.updatedAt(),
+                set.updatedBy() + " asks for review of change set " + key.id() + " in " + key.namespace() + ": "
+                        + set.about().title(),
+                "changes/" + key.id(),
+                Map.of("changeSet", key.id(), "title", set.about().title(), "by", set.updatedBy(), "itemCount",
+                        set.items().size(), "items",
+                        set.items().stream().limit(MAX_ITEMS).map(ItemName::value).toList()));
+    }
+
+    /** The reason stays out: it quotes the error of an application, which may quote a secret of the document. */
+    private static Event rollback(long revision, GrayRelease release) {
+        GrayEvent end = release.timeline().getLast();
+        boolean automatic = release.status() == GrayRelease.Status.ROLLED_BACK;
+        String item = release.item().name().value();
+        String how = automatic
+                ? " by itself: of " + end.count().fetched() + " applications that fetched it, " + end.count().failed()
+                        + " reported errors and " + end.count().unhealthy() + " were not well."
+                : ": " + end.by() + " aborted it.";
+        return new Event(EventType.GRAY_RELEASE_ROLLED_BACK, release.item().namespace(), item, revision, end.at(),
+                "The gray release of " + item + " in " + release.item().namespace() + " went back from version "
+                        + release.version() + " to " + release.baseVersion() + how,
+                "releases/" + item + '/' + release.version(),
+                Map.of("item", item, "version", release.version(), "baseVersion", release.baseVersion(), "automatic",
+                        automatic, "by", end.by(), "startedBy", release.startedBy(), "fetched", end.count().fetched(),
+                        "failed", end.count().failed(), "unhealthy", end.count().unhealthy()));
+    }
+}

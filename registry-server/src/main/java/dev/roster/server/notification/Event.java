@@ -1,0 +1,38 @@
+package dev.roster.server.notification;
+
+import dev.roster.server.argument.NamespaceName;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+
+/**
+ * Something that receivers are told of.
+ *
+ * @param subject what it is about within the namespace
+ * @param revision the store revision that brought it about
+ * @param at when that was
+ * @param text one sentence for people
+ * @param page where the console shows it, below the namespace
+ * @param facts texts, numbers, flags and lists of them; nothing that could quote a secret
+ */
+record Event(EventType type, NamespaceName namespace, String subject, long revision, Instant at, String text,
+        String page, Map<String, Object> facts) {
+
+    /** Returns what every member of a cluster calls it. */
+    String id(String cluster) {
+        return hash(String.join("\n", cluster, type.label(), namespace.value(), subject, Long.toString(revision)));
+    }
+
+    /** Returns an id that depends on a text alone. */
+    static String hash(String text) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return "msg_" + HexFormat.of().formatHex(hash, 0, 16);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.roster.server.notification;
+
+import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.ChangeSink;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
+final class EventReader {
+    private static final Logger log = LoggerFactory.getLogger(EventReader.class);
+
+    private final Store store;
+    private final Outages outages;
+    private final Instant started;
+    private @Nullable Revision services;
+    private Revision configuration = Revision.ZERO;
+
+    /** @param started when this member did: the history also holds what was told before */
+    EventReader(Store store, Outages outages, Instant started) {
+        this.store = store;
+        this.outages = outages;
+        this.started = started;
+    }
+
+    /** Tells what has happened since the last call. */
+    void read(Instant now, Consumer<Event> sink) {
+        ReadView view = store.view();
+        readServices(view, now);
+        outages.due(now).forEach(sink);
+        readConfiguration(view, now, sink);
+    }
+
+    private void readServices(ReadView view, Instant now) {
+        Revision last = services;
+        // Counts that have taken only some of the changes are made anew.
+        services = null;
+        try {
+            if (last == null) {
+                outages.survey(new RegistryView(view), now);
+            } else {
+                follow(List.of(RegistryChanges.everything()), last, view, (revision, events) -> {
+                    outages.changed(revision.value(), events, now);
+                    return true;
+                });
+            }
+            services = view.revision();
+        } catch (RevisionCompactedException e) {
+            log.debug("Services are looked at anew: their changes are no longer kept", e);
+        }
+    }
+
+    private void readConfiguration(ReadView view, Instant now, Consumer<Event> sink) {
+        Instant stale = now.minus(Outbox.MAX_AGE);
+        try {
+            follow(ConfigEvents.ranges(), configuration, view, (revision, events) -> {
+                configuration = revision;
+                events.forEach(change -> ConfigEvents.decode(revision.value(), change)
+                        .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
+                return true;
+            });
+            configuration = view.revision();
+        } catch (RevisionCompactedException e) {
+            configuration = e.oldest();
+        }
+    }
+
+    private void follow(List<KeyRange> ranges, Revision after, ReadView view, ChangeSink sink) {
+        if (view.revision().isAfter(after)) {
+            try (ChangeCursor cursor = store.cursor(ranges, after, () -> {})) {
+                while (view.revision().isAfter(cursor.position())) {
+                    cursor.read(view.revision().value(), sink);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.roster.server.notification;
+
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes events as receivers want them. */
+final class Messages {
+    /** Most events of a digest that a chat is shown. */
+    private static final int MAX_LINES = 10;
+
+    private final String cluster;
+    private final @Nullable String console;
+
+    /** @param console where people reach the console, up to and with {@code /console}; null for messages without links */
+    Messages(String cluster, @Nullable String console) {
+        this.cluster = cluster;
+        this.console = console;
+    }
+
+    String id(Event event) {
+        return event.id(cluster);
+    }
+
+    /** Returns the message of one event, or the digest of several. */
+    Message of(Receiver.Format format, List<Event> events) {
+        Event first = events.getFirst();
+        if (events.size() == 1) {
+            return message(id(first), format == Receiver.Format.SLACK ? Map.of("text", line(first)) : payload(first));
+        }
+        String id = Event.hash(events.stream().map(this::id).collect(Collectors.joining()));
+        String summary = summary(events);
+        if (format == Receiver.Format.JSON) {
+            return message(id, payload(id, "digest", events.getLast().at(), summary, null,
+                    Map.of("events", events.stream().map(this::payload).toList())));
+        }
+        StringBuilder text = new StringBuilder(summary);
+        events.stream().limit(MAX_LINES).forEach(event -> text.append("\n• ").append(line(event)));
+        if (events.size() > MAX_LINES) {
+            text.append("\n… and ").append(events.size() - MAX_LINES).append(" more");
+        }
+        return message(id, Map.of("text", text.toString()));
+    }
+
+    Message test(Receiver receiver, String by, Instant now) {
+        String id = Event.hash(String.join("\n", cluster, "test", receiver.name(), now.toString()));
+        String text = by + " tests whether Roster reaches the receiver " + receiver.name() + ".";
+        return message(id, receiver.format() == Receiver.Format.SLACK
+                ? Map.of("text", line(text, console))
+                : payload(id, "test", now, text, console, Map.of("by", by)));
+    }
+
+    private static String summary(List<Event> events) {
+        Map<EventType, Integer> counts = new EnumMap<>(EventType.class);
+        events.forEach(event -> counts.merge(event.type(), 1, Integer::sum));
+        return counts.entrySet().stream().map(count -> switch (count.getKey()) {
+            case SERVICE_UNHEALTHY -> "services without a healthy instance: ";
+            case SERVICE_RECOVERED -> "services that have one again: ";
+            case GRAY_RELEASE_ROLLED_BACK -> "gray releases that went back: ";
+            case REVIEW_REQUESTED -> "requests for review: ";
+        } + count.getValue()).collect(Collectors.joining(", ", events.size() + " events (", ")."));
+    }
+
+    private Map<String, Object> payload(Event event) {
+        Map<String, Object> data = new TreeMap<>(event.facts());
+        data.put("namespace", event.namespace().value());
+        data.put("revision", event.revision());
+        return payload(id(event), event.type().label(), event.at(), event.text(), link(event), data);
+    }
+
+    private Map<String, Object> payload(String id, String type, Instant at, String text, @Nullable String link,
+            Map<String, Object> data) {
+        Map<String, Object> payload = new LinkedHashMap<>();
+        payload.put("id", id);
+        payload.put("type", type);
+        payload.put("timestamp", at.toString());
+        payload.put("cluster", cluster);
+        payload.put("text", text);
+        if (link != null) {
+            payload.put("link", link);
+        }
+        payload.put("data", data);
+        return payload;
+    }
+
+    private @Nullable String link(Event event) {
+        return console == null ? null : console + "/ns/" + event.namespace() + '/' + event.page();
+    }
+
+    private String line(Event event) {
+        return line(event.text(), link(event));
+    }
+
+    /** Titles are written by anybody who may edit: they must neither call a whole channel nor pass for a link of Roster's. */
+    private static String line(String text, @Nullable String link) {
+        String plain = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("](", "] (")
+                .replaceAll("\\B@", "@ ").replaceAll("\\R", " ");
+        return link == null ? plain : plain + " <" + link + "|Open in Roster>";
+    }
+
+    private static Message message(String id, Map<String, Object> payload) {
+        return new Message(id, JsonMapper.shared().writeValueAsString(payload));
+    }
+}

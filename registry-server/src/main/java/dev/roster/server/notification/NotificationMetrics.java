@@ -1,0 +1,23 @@
+package dev.roster.server.notification;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+
+/**
+ * Counts events by what became of them, once for each receiver.
+ *
+ * @param failed also counts attempts that are repeated
+ */
+public record NotificationMetrics(Counter sent, Counter failed, Counter dropped) {
+
+    /** Registers the counters. */
+    public static NotificationMetrics of(MeterRegistry meters) {
+        return new NotificationMetrics(counter(meters, "sent"), counter(meters, "failed"), counter(meters, "dropped"));
+    }
+
+    private static Counter counter(MeterRegistry meters, String outcome) {
+        return Counter.builder("roster.notifications")
+                .description("Events that a receiver took, that an attempt failed to bring, or that were given up")
+                .tag("outcome", outcome).register(meters);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.roster.server.notification;
+
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.store.KeyEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a service is said to have no healthy instance, and when to have one again. Each has to last for a while first, and a
+ * service that fails again and again has to be well for longer each time. For one thread.
+ */
+final class Outages {
+    /** Most services that are kept in mind while they are not well; beyond them the one that failed first is forgotten. */
+    static final int MAX_SERVICES = 20_000;
+    /** After so long without an outage, a service no longer counts as one that flaps. */
+    static final Duration CALM = Duration.ofHours(1);
+    /** After so long a service that is gone is taken to be gone for good. */
+    private static final Duration GONE = Duration.ofDays(7);
+    private static final int MAX_DOUBLINGS = 4;
+
+    /** How many instances a service has, how many are healthy, and how many are down. */
+    record Count(int instances, int healthy, int down) {
+        static final Count NONE = new Count(0, 0, 0);
+
+        static Count of(@Nullable RegisteredInstance instance) {
+            return instance == null
+                    ? NONE
+                    : new Count(1, instance.status().isHealthy() ? 1 : 0,
+                            instance.status() == InstanceStatus.DOWN ? 1 : 0);
+        }
+
+        Count plus(Count other) {
+            return new Count(instances + other.instances, healthy + other.healthy, down + other.down);
+        }
+
+        Count minus(Count other) {
+            return new Count(instances - other.instances, healthy - other.healthy, down - other.down);
+        }
+    }
+
+    /** A service that is not well, or was not a while ago. */
+    private static final class Trouble {
+        private boolean unhealthy;
+        private boolean toldUnhealthy;
+        private String cause = "";
+        private long revision;
+        private Instant since = Instant.EPOCH;
+        private Instant began = Instant.EPOCH;
+        private int told;
+    }
+
+    private final Duration unhealthyFor;
+    private final Duration healthyFor;
+    private final Map<ServiceKey, Count> counts = new HashMap<>();
+    private final LinkedHashMap<ServiceKey, Trouble> troubles = new LinkedHashMap<>();
+
+    Outages(Duration unhealthyFor, Duration healthyFor) {
+        this.unhealthyFor = unhealthyFor;
+        this.healthyFor = healthyFor;
+    }
+
+    /** Takes all services as they are, when their changes are not known. */
+    void survey(RegistryView registry, Instant now) {
+        Set<ServiceKey> gone = new HashSet<>(counts.keySet());
+        registry.forEachService(service -> {
+            gone.remove(service.key());
+            set(service.key(), service.instances().stream().map(Count::of).reduce(Count.NONE, Count::plus),
+                    service.instances().stream().mapToLong(RegisteredInstance::revision).max()
+                            .orElse(registry.revision()),
+                    now);
+        });
+        gone.forEach(service -> set(service, Count.NONE, registry.revision(), now));
+    }
+
+    /** Takes the changes of one revision. */
+    void changed(long revision, List<KeyEvent> events, Instant now) {
+        Map<ServiceKey, Count> changes = new LinkedHashMap<>();
+        for (KeyEvent event : events) {
+            RegistryChanges.decodeInstance(event).ifPresent(after -> {
+                Count before = RegistryChanges.decodeInstance(new KeyEvent(event.key(), event.previous(), null))
+                        .map(one -> Count.of(one.instance())).orElse(Count.NONE);
+                changes.merge(after.key().service(), Count.of(after.instance()).minus(before), Count::plus);
+            });
+        }
+        changes.forEach((service, change) -> set(service, count(service).plus(change), revision, now));
+    }
+
+    /** A service that has never been healthy is in trouble once an instance is down, not while all of them start. */
+    void set(ServiceKey service, Count count, long revision, Instant now) {
+        Count before = count(service);
+        if (count.instances() == 0) {
+            counts.remove(service);
+        } else {
+            counts.put(service, count);
+        }
+        Trouble trouble = troubles.get(service);
+        boolean was = trouble != null && trouble.unhealthy;
+        boolean is = count.healthy() == 0 && (was || before.healthy() > 0 || count.down() > 0);
+        if (is != was) {
+            trouble = troubles.computeIfAbsent(service, _ -> new Trouble());
+            trouble.unhealthy = is;
+            if (is && !trouble.toldUnhealthy) {
+                trouble.cause = cause(before, count);
+            }
+            trouble.revision = revision;
+            trouble.since = now;
+            if (troubles.size() > MAX_SERVICES) {
+                troubles.pollFirstEntry();
+            }
+        }
+    }
+
+    /** The store does not say whether a key went with its lease or was deleted, so both are {@code gone}. */
+    private static String cause(Count before, Count after) {
+        if (after.down() > before.down()) {
+            return "down";
+        }
+        return after.instances() < before.instances() ? "gone" : "withdrawn";
+    }
+
+    private Count count(ServiceKey service) {
+        return counts.getOrDefault(service, Count.NONE);
+    }
+
+    /** Returns what has lasted long enough to be told, once. */
+    List<Event> due(Instant now) {
+        List<Event> events = new ArrayList<>();
+        troubles.entrySet().removeIf(entry -> {
+            Trouble trouble = entry.getValue();
+            if (trouble.unhealthy != trouble.toldUnhealthy) {
+                if (!now.isBefore(trouble.since.plus(hold(trouble)))) {
+                    events.add(tell(entry.getKey(), trouble));
+                }
+                return false;
+            }
+            return trouble.unhealthy
+                    ? !counts.containsKey(entry.getKey()) && now.isAfter(trouble.since.plus(GONE))
+                    : trouble.told == 0 || now.isAfter(trouble.since.plus(CALM));
+        });
+        return events;
+    }
+
+    private Duration hold(Trouble trouble) {
+        return trouble.unhealthy
+                ? unhealthyFor
+                : healthyFor.multipliedBy(1L << Math.min(trouble.told - 1, MAX_DOUBLINGS));
+    }
+
+    private Event tell(ServiceKey service, Trouble trouble) {
+        trouble.toldUnhealthy = trouble.unhealthy;
+        if (trouble.unhealthy) {
+            trouble.told++;
+            trouble.began = trouble.since;
+        }
+        Count count = count(service);
+        String name = service.name().value();
+        String text = "Service " + name + " in " + service.namespace() + (trouble.unhealthy
+                ? " has no healthy instance: " + (count.instances() == 0
+                        ? "none is registered."
+                        : count.instances() + " registered, " + count.down() + " down."
+                                + (trouble.cause.equals("withdrawn") ? " The last one was taken out of use." : ""))
+                : " is back: " + count.healthy() + " of " + count.instances() + " healthy.");
+        return new Event(trouble.unhealthy ? EventType.SERVICE_UNHEALTHY : EventType.SERVICE_RECOVERED,
+                service.namespace(), name, trouble.revision, trouble.since, text, "services/" + name,
+                Map.of("service", name, "instances", count.instances(), "healthy", count.healthy(), "down",
+                        count.down(), "cause", trouble.cause, "unhealthySince", trouble.began.toString()));
+    }
+}

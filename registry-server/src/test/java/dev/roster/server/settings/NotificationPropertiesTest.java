@@ -1,0 +1,66 @@
+package dev.roster.server.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.roster.server.notification.EventType;
+import dev.roster.server.notification.Receiver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class NotificationPropertiesTest {
+    private static final String OPS = "roster.notifications.receivers.ops.";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            url                | ftp://example.org/s3cret       | url is not a URL
+            url                | https://me:s3cret@example.org/ | without user and password
+            url                | https://example.org/s3cret x   | url is not a URL
+            url                | ''                             | url is missing
+            url-file           | url                            | are both set
+            secret             | s3cret                         | openssl rand
+            secret             | whsec_s3cretAA                 | 24 to 64 bytes
+            secret-file        | none                           | expected a file
+            events             | service.down                   | service.unhealthy
+            namespaces         | Shop                           | lower-case
+            """)
+    void refusesAReceiverThatCannotWorkAndShowsNoSecret(String name, String value, String told) {
+        Map<String, String> given = new HashMap<>(Map.of(OPS + "url", "https://example.org/s3cret"));
+        given.put(OPS + name, value);
+
+        assertThatThrownBy(() -> bind(given).checkedReceivers()).isInstanceOf(StartRefusedException.class)
+                .hasMessageContainingAll(OPS, told).hasMessageNotContaining("s3cret").hasNoCause();
+    }
+
+    @Test
+    void readsFilesAnewForEachMessage(@TempDir Path folder) throws IOException {
+        Path url = Files.writeString(folder.resolve("url"), "https://example.org/old\n");
+        Receiver receiver = bind(Map.of(OPS + "url-file", url.toString())).checkedReceivers().getFirst();
+
+        Files.writeString(url, "https://example.org/new\n");
+
+        assertThat(receiver.url().get()).hasPath("/new");
+        assertThat(receiver.events()).containsExactlyInAnyOrder(EventType.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://example.org", "https://example.org/", "https://example.org/console/"})
+    void takesTheAddressOfTheServerForThatOfItsConsole(String given) {
+        assertThat(bind(Map.of("roster.notifications.console-url", given)).consoleUrl())
+                .isEqualTo("https://example.org/console");
+    }
+
+    private static NotificationProperties bind(Map<String, String> given) {
+        return new Binder(new MapConfigurationPropertySource(given)).bindOrCreate("roster.notifications",
+                NotificationProperties.class);
+    }
+}
