@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * Keeps whoever replaces members one after another from taking the majority away. Kubernetes looks at the readiness of the member
  * that it has just replaced, and at no other, before it removes the next one. So a member that comes back in another revision of
  * the deployment takes part at once, but is ready only when the cluster can spare one more member. Restarts within a revision, and
- * members that have never run, are ready without that.
+ * members that have never run, are ready without that. No member is ready before it has its vote: those that are replaced after it
+ * need that for their majority.
  */
 final class DeployedRevision {
 
@@ -53,6 +54,10 @@ final class DeployedRevision {
      * @param state of a member that has caught up with a leader
      */
     boolean admits(ClusterState state) {
+        if (revision != null
+                && state.members().stream().anyMatch(one -> one.id().equals(state.member()) && !one.voter())) {
+            return false;
+        }
         if (waits && !state.canSpareAMember()) {
             return false;
         }

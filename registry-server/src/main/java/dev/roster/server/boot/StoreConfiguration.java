@@ -79,7 +79,8 @@ class StoreConfiguration {
     }
 
     @Bean
-    AtomixReplicator replicator(RosterProperties properties, DataDirectory data, MeterRegistry meters,
+    AtomixReplicator replicator(RosterProperties properties, DataDirectory data, Readmission readmission,
+            MeterRegistry meters,
             InstantSource clock, SecureRandom random,
             @Value("${spring.application.version:#{null}}") @Nullable String version) {
         RosterProperties.Cluster cluster = properties.cluster();
@@ -94,7 +95,7 @@ class StoreConfiguration {
         try {
             AtomixReplicator replicator = AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
                     rules(properties.lease().holdBack()), maxStateBytes, meters,
-                    new HaltOnFatal());
+                    readmission.noting(new HaltOnFatal()));
             replicator.ceaseToServe();
             return replicator;
         } catch (MemberStartException e) {
@@ -155,9 +156,9 @@ class StoreConfiguration {
     }
 
     @Bean
-    Departure departure(AtomixReplicator replicator, ConfigurableApplicationContext own,
+    Departure departure(AtomixReplicator replicator, ConfigurableApplicationContext own, Readmission readmission,
             @Qualifier("watchExecutor") Executor executor) {
-        Departure departure = new Departure(new EngineSeat(replicator), new ServedContext(own));
+        Departure departure = new Departure(readmission.noting(new EngineSeat(replicator)), new ServedContext(own));
         replicator.answerPeers(Departure.SUBJECT, _ -> departure.leave().getBytes(StandardCharsets.UTF_8), executor);
         return departure;
     }

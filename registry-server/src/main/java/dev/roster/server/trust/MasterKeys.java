@@ -14,14 +14,19 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where the master key comes from: a file or a setting; else, of a member on its own, a file that it makes; else, of a cluster
  * with a join token, that token.
  */
 public final class MasterKeys {
+    private static final Logger log = LoggerFactory.getLogger(MasterKeys.class);
+
     private static final String FAMILY = "roster-master-";
     private static final String PREFIX = FAMILY + "1.";
 
@@ -47,15 +52,17 @@ public final class MasterKeys {
                     "Both roster.secrets.master-key-file and roster.secrets.master-key say what the master key is.",
                     "Keep one of them, the same on all members.");
         }
+        List<MasterKey> own = madeAlone(properties, dataDirectory);
         if (file != null) {
             MasterKeyFile keys = MasterKeyFile.given(file);
-            return new LocalKeyWrapping(keys::keys, () -> {}, random);
+            return new LocalKeyWrapping(() -> Stream.concat(keys.keys().stream(), own.stream()).toList(), () -> {},
+                    random);
         }
         if (given != null) {
-            List<MasterKey> keys = read(given);
+            List<MasterKey> keys = Stream.concat(read(given).stream(), own.stream()).toList();
             return new LocalKeyWrapping(() -> keys, () -> {}, random);
         }
-        if (properties.cluster().isStandalone()) {
+        if (properties.cluster().isStandalone() || waitsForOthers(properties.cluster())) {
             MasterKeyFile keys = MasterKeyFile.generated(dataDirectory.resolve(FILE), random);
             return new LocalKeyWrapping(keys::keys, keys::renew, random);
         }
@@ -71,6 +78,29 @@ public final class MasterKeys {
         }
         return KeyWrapping.unavailable("the members of this cluster have no master key in common: make one with"
                 + " 'bin/roster master-key', copy it to all members and name it in roster.secrets.master-key-file");
+    }
+
+    /** Tells whether a member is the only one so far, and has no join token from which a key follows. */
+    private static boolean waitsForOthers(RosterProperties.Cluster cluster) {
+        return cluster.joinsByItself() && cluster.members().size() == 1 && MemberTrust.tokens(cluster).isEmpty();
+    }
+
+    /**
+     * Returns the keys that a member has made while it was on its own, where others join by themselves. These cannot know them, and no
+     * admin is there to pass them on.
+     */
+    public static List<MasterKey> madeAlone(RosterProperties properties, Path dataDirectory) {
+        Path file = dataDirectory.resolve(FILE);
+        if (!properties.cluster().joinsByItself() || !Files.exists(file)) {
+            return List.of();
+        }
+        try {
+            return MasterKeyFile.given(file).keys();
+        } catch (StartRefusedException e) {
+            // All but secrets works without it, as it did when the member was on its own.
+            log.warn("Secrets that this member has protected on its own cannot be read. {}", e.getMessage());
+            return List.of();
+        }
     }
 
     private static List<MasterKey> read(Secret given) {

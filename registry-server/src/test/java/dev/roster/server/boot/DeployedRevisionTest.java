@@ -8,6 +8,7 @@ import dev.roster.server.settings.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,18 @@ class DeployedRevisionTest {
         Files.delete(directory.resolve(DeployedRevision.FILE));
 
         assertThat(admits("two", 3, 2)).isTrue();
+    }
+
+    @Test
+    void aNewMemberIsNotReadyBeforeItHasAVote() throws IOException {
+        ClusterState learning = new ClusterState(null, "new", "old", 1, 7, List.of(
+                new ClusterMember("new", "h:1", false, true, null, null),
+                new ClusterMember("old", "h:2", true, true, null, null)), 1, true);
+
+        try (DataDirectory data = DataDirectory.open(directory.resolve("new"))) {
+            assertThat(new DeployedRevision(data, "one").admits(learning)).isFalse();
+            assertThat(new DeployedRevision(data, null).admits(learning)).isTrue();
+        }
     }
 
     @Test

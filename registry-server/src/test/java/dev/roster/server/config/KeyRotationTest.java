@@ -242,6 +242,21 @@ class KeyRotationTest {
     }
 
     @Test
+    void retiresAMasterKeyOfThePast() {
+        Release before = publish("x", new Expectation.Unstated());
+        String former = masters.getFirst().id();
+        masters.addFirst(master(2));
+
+        assertThat(rotation.retire(Set.of(master(9).id()))).isTrue();
+        assertThat(rotation.status(ADMIN, NAMESPACE).keys())
+                .allMatch(one -> one.key().wrapped().masterKey().equals(former));
+        assertThat(rotation.retire(Set.of(former))).isTrue();
+
+        masters.remove(1);
+        assertThat(open(before)).isEqualTo("password=x\n");
+    }
+
+    @Test
     void saysWhichKeysCannotBeUnwrapped() {
         publish("x", new Expectation.Unstated());
         masters.set(0, master(9));

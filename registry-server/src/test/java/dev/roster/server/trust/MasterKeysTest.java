@@ -164,6 +164,22 @@ class MasterKeysTest {
     }
 
     @Test
+    void keepsItsOwnBesideAGivenOneWhereOthersJoinByThemselves() {
+        Wrapped wrapped = keys().wrap(KEY, CONTEXT);
+        String given = MasterKeys.random(random);
+
+        KeyWrapping waiting = keys("cluster.member", "a", "cluster.members", "a=h1:1", "cluster.joins-by-itself",
+                "true");
+        KeyWrapping later = keys("cluster.joins-by-itself", "true", "secrets.master-key", given);
+
+        assertThat(waiting.current()).isEqualTo(wrapped.masterKey());
+        assertThat(later.unwrap(wrapped, CONTEXT)).isEqualTo(KEY);
+        assertThat(later.current()).isEqualTo(MasterKeys.valueOf(given).id());
+        assertThatThrownBy(() -> keys("secrets.master-key", given).unwrap(wrapped, CONTEXT))
+                .isInstanceOf(MasterKeyUnavailableException.class);
+    }
+
+    @Test
     void isMissingWhereMembersHaveNothingInCommon() {
         KeyWrapping keys = keys("cluster.member", "a", "cluster.members", "a=127.0.0.1:1,b=127.0.0.1:2");
 

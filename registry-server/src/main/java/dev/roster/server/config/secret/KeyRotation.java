@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,6 +157,30 @@ public final class KeyRotation {
         // One entry of the audit log for all of them.
         int done = AuditContext.outside(() -> (int) others.stream().limit(MAX_REWRAPPED).filter(keys::rewrap).count());
         return new Rewrapped(master, done, others.size() - done);
+    }
+
+    /**
+     * Wraps data keys anew that master keys of the past have wrapped. What cannot be done now is left to the next call.
+     *
+     * @param former ids of master keys; the one that wraps is passed over
+     * @return whether none is left
+     */
+    public boolean retire(Set<String> former) {
+        try {
+            String master = wrapping.current();
+            DataKeys keys = vault.keys();
+            List<DataKey> left = keys.all(Outcome.await(store.linearizableView())).stream()
+                    .filter(key -> former.contains(key.wrapped().masterKey()))
+                    .filter(key -> !key.wrapped().masterKey().equals(master)).toList();
+            long done = left.stream().limit(MAX_REWRAPPED).filter(keys::rewrap).count();
+            if (done > 0) {
+                log.info("{} data keys are wrapped by master key {} now, in place of {}", done, master, former);
+            }
+            return done == left.size();
+        } catch (StoreException | MasterKeyUnavailableException e) {
+            log.debug("Data keys wait to be wrapped anew: {}", e.getMessage());
+            return false;
+        }
     }
 
     /** Goes on with what is under way. What the store cannot do now is tried again in the next round. */

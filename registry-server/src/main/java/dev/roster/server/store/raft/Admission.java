@@ -48,6 +48,11 @@ final class Admission {
         this.lastVote = nanoTime.getAsLong();
     }
 
+    /** Tells whether this member asks at all. */
+    boolean isWanted() {
+        return wanted;
+    }
+
     /** Asks a member of a cluster that does not know this one; if it leads, it adds this one. To be called until that is so. */
     void askToBeAdded(UUID cluster, MemberId other) {
         if (wanted && asked.add(other)) {

@@ -89,7 +89,7 @@ final class OutsiderWatch {
             if (status.hasData() && status.asker() == PeerStatus.Role.UNKNOWN
                     && status.configuration() > 0 && status.configuration() >= configuration.getAsLong()) {
                 stop("This member was removed from the cluster. To take part again it is added anew and started with an"
-                        + " empty data directory.");
+                        + " empty data directory.", true);
             }
         } else if (left.contains(theirs)) {
             if (same.add(other)) {
@@ -102,24 +102,16 @@ final class OutsiderWatch {
             LOG.error("The data of {} is of another cluster, {}; this member does not talk to it", other, theirs);
             if (strangers.size() * 2 > others.get().size()) {
                 stop("The data of this member is of another cluster, " + cluster.get() + ", than that of " + strangers
-                        + ". Give it its own data directory with roster.data-dir, or correct roster.cluster.members.");
+                        + ". Give it its own data directory with roster.data-dir, or correct roster.cluster.members.",
+                        false);
             }
         }
     }
 
-    private void stop(String why) {
+    private void stop(String why, boolean removed) {
         if (!stopped) {
             stopped = true;
-            fatal.fatal(why, new OutsiderException());
-        }
-    }
-
-    /** Has no stack trace: an operator has decided so, or has to, and nothing in the program is to be looked for. */
-    private static final class OutsiderException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        OutsiderException() {
-            super("not one of this cluster", null, false, false);
+            fatal.fatal(why, new OutsiderException(removed));
         }
     }
 }

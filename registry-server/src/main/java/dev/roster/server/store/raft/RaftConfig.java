@@ -71,8 +71,8 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
         return members.stream().filter(m -> m.id().equals(member)).findFirst().orElseThrow();
     }
 
-    /** Tells whether this member is the whole cluster. */
+    /** Tells whether this member is the whole cluster, and stays so: where members join by themselves, others may come at any time. */
     boolean isStandalone() {
-        return members.size() == 1;
+        return members.size() == 1 && !joinsByItself;
     }
 }

@@ -239,7 +239,8 @@ final class RaftNode implements AutoCloseable {
 
     private void lookForOutsiders() {
         try {
-            if (raft.hasData() && identity.cluster() != null) {
+            // One that joins may have been told by a removed member, whose list is old, that it is a voter without its data.
+            if ((raft.hasData() || (admission.isWanted() && abstains())) && identity.cluster() != null) {
                 outsiders.tick();
             }
         } catch (RuntimeException e) {

@@ -1,0 +1,50 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.config.secret.KeyRotation;
+import dev.roster.server.config.secret.MasterKey;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.DeploymentProperties;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.trust.MasterKeys;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** What an admin would do when members come and go, where they are deployed by their number. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(DeploymentProperties.class)
+class DeploymentConfiguration {
+
+    @Bean
+    Readmission readmission(RosterProperties properties, DeploymentProperties deployment, DataDirectory data) {
+        return Readmission.open(data.path(), properties.cluster().joinsByItself() ? deployment.podUid() : null);
+    }
+
+    /** A master key of its own is retired only when others come: until then an earlier release, which knows no other, can go on. */
+    @Bean
+    @ConditionalOnBooleanProperty("roster.cluster.joins-by-itself")
+    Ticker deploymentTicker(RosterProperties properties, DataDirectory data, ClusterView cluster,
+            Readmission readmission, KeyRotation rotation, AuditLog audit) {
+        MemberChangeAudit changes = new MemberChangeAudit(audit);
+        Set<String> own = MasterKeys.madeAlone(properties, data.path()).stream().map(MasterKey::id)
+                .collect(Collectors.toSet());
+        AtomicBoolean retired = new AtomicBoolean(own.isEmpty());
+        return new Ticker("deployment", () -> {
+            ClusterView.ClusterState state = cluster.state();
+            if (state.isReady()) {
+                readmission.takesPart();
+                changes.look(state);
+                if (!retired.get() && state.members().size() > 1) {
+                    retired.set(rotation.retire(own));
+                }
+            }
+        }, Duration.ofSeconds(1));
+    }
+}
