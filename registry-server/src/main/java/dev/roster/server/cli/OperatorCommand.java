@@ -95,6 +95,8 @@ public final class OperatorCommand {
                 .addSubcommand(new SecretsCommand()).addSubcommand(new AuditCommand())
                 .addSubcommand(new AccessCommand()).addSubcommand(new AppCommand())
                 .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
+                .addSubcommand(new ShrinkCommand(out)).addSubcommand(new ReadyCommand())
+                .addSubcommand(new AdminPasswordCommand())
                 // What is given is meant as it is: the last of several, '@' for itself, and a value that looks like an option.
                 .setAllowOptionsAsOptionParameters(true).setAllowSubcommandsAsOptionParameters(true)
                 .setOverwrittenOptionsAllowed(true).setExpandAtFiles(false)

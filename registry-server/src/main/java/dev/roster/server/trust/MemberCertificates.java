@@ -10,7 +10,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.io.ResourceLoader;
 
 /** Reads the PEM files of {@code roster.cluster.tls}. */
-final class MemberCertificates {
+public final class MemberCertificates {
 
     private MemberCertificates() {}
 
@@ -19,7 +19,7 @@ final class MemberCertificates {
      *
      * @throws StartRefusedException if a file is missing or of another form
      */
-    static @Nullable MemberTls read(RosterProperties.@Nullable Tls tls) {
+    public static @Nullable MemberTls read(RosterProperties.@Nullable Tls tls) {
         if (tls == null) {
             return null;
         }

@@ -42,6 +42,11 @@ final class ClusterScope implements ClusterCommunicationService {
     }
 
     private String scoped(String subject) {
+        return scoped(cluster, subject);
+    }
+
+    /** Returns the subject under which the members of a cluster hear a message. */
+    static String scoped(@Nullable UUID cluster, String subject) {
         return cluster + "/" + subject;
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** Asks other members how they stand, and answers them. Heard by all members, of whichever cluster. */
 final class Inquiry {
 
-    private static final String SUBJECT = "member/standing";
+    static final String SUBJECT = "member/standing";
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final ClusterCommunicationService messages;

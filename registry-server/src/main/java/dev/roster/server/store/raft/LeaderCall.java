@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderCall {
 
-    private static final byte LEADS = 1;
+    static final byte LEADS = 1;
     private static final byte DOES_NOT_LEAD = 0;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);

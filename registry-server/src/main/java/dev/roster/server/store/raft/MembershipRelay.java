@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class MembershipRelay {
 
-    private static final String CHANGE = "member/change";
+    static final String CHANGE = "member/change";
     private static final String TAKE_OVER = "member/take-over";
     private static final byte ALWAYS = 0;
     private static final byte IF_ROOM = 1;
@@ -196,7 +196,7 @@ final class MembershipRelay {
         return (refused.reason().name() + "\n" + refused.getMessage()).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] encode(MembershipChange change) {
+    static byte[] encode(MembershipChange change) {
         byte kind = switch (change) {
             case AddLearner add -> 0;
             case Promote promote -> 1;

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 final class PeerCalls {
 
     /** Keeps subjects apart from those of the engine. */
-    private static final String PREFIX = "peer/";
+    static final String PREFIX = "peer/";
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 

@@ -1,0 +1,27 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.cli.OperatorCommand.Refused;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows a file that whoever may run this can read anyway, for the image, which has no other program. */
+@Command(name = "admin-password", description = "Says the password that this member has made up for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
+final class AdminPasswordCommand implements Callable<String> {
+
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The data of the member; data if none is given.")
+    private Path directory = Path.of("data");
+
+    @Override
+    public String call() throws IOException, Refused {
+        Path file = directory.resolve("admin-password");
+        if (!Files.isRegularFile(file)) {
+            throw new Refused("There is no file " + file
+                    + ". Another member has made the admin, or the password was given or changed.");
+        }
+        return Files.readString(file).strip();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.roster.server.cli;
+
+import dev.roster.server.cli.OperatorCommand.Refused;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.store.raft.MemberAddress;
+import dev.roster.server.store.raft.MemberPort;
+import dev.roster.server.store.raft.MemberTls;
+import dev.roster.server.store.raft.Shrinking;
+import dev.roster.server.store.raft.Shrinking.Step;
+import dev.roster.server.trust.MemberCertificates;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Takes members out with their own certificate in place of an admin's password, as the chart does before their pods go. */
+@Command(name = "shrink", description = "Takes members out one at a time, by the members' port and certificate; the chart does so.", footer = "%nExample: bin/roster shrink --keep=a=10.0.0.1:7401 --remove=b=10.0.0.2:7401,c=10.0.0.3:7401 --certificates=tls")
+final class ShrinkCommand implements Callable<String> {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    @Option(names = "--keep", paramLabel = "MEMBERS", split = ",", description = "Who stays, as in roster.cluster.members. All of them have to answer.")
+    private @Nullable List<String> keep;
+
+    @Option(names = "--remove", paramLabel = "MEMBERS", split = ",", description = "Who goes, the last first. Those that are no members are passed over.")
+    private @Nullable List<String> remove;
+
+    @Option(names = "--certificates", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the members; none for members without TLS.")
+    private @Nullable Path certificates;
+
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to try while nobody can be removed; 60 if nothing is given.")
+    private int wait = 60;
+
+    @Option(names = "--if-running", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Succeed where no member answers and the hosts of those who go are unknown.")
+    private boolean ifRunning;
+
+    private final PrintStream out;
+
+    ShrinkCommand(PrintStream out) {
+        this.out = out;
+    }
+
+    @Override
+    public String call() throws IOException, Refused, InterruptedException {
+        List<MemberAddress> staying = members("--keep", keep);
+        List<MemberAddress> going = members("--remove", remove);
+        if (Stream.concat(staying.stream(), going.stream()).map(MemberAddress::id).distinct().count() < staying.size()
+                + going.size()) {
+            throw new Refused("--keep and --remove name a member twice. Name each in one of them, once.");
+        }
+        Path scratch = Files.createTempDirectory("roster-shrink");
+        try (MemberPort port = MemberPort.open(tls(), scratch)) {
+            return shrink(new Shrinking(port, staying, going, out::println), staying);
+        } finally {
+            FileSystemUtils.deleteRecursively(scratch);
+        }
+    }
+
+    private String shrink(Shrinking shrinking, List<MemberAddress> staying) throws Refused, InterruptedException {
+        long since = System.nanoTime();
+        while (true) {
+            Step step = shrinking.step();
+            if (step instanceof Step.Done) {
+                return "None of those who go is a member any more. " + staying.stream().map(MemberAddress::id).toList()
+                        + " stay.";
+            } else if (step instanceof Step.NoCluster && ifRunning) {
+                return "No cluster runs, so nobody is removed.";
+            } else if (step instanceof Step.Removed) {
+                since = System.nanoTime();
+            } else if (System.nanoTime() - since >= Duration.ofSeconds(wait).toNanos()) {
+                throw new Refused((step instanceof Step.Waits(String why) ? why : "none of " + staying + " answers")
+                        + ". Those who were not removed are members still, so do not stop them.");
+            }
+            // Also after a removal: the others have to hear of it.
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private @Nullable MemberTls tls() throws Refused {
+        if (ifRunning && certificates != null && !Files.exists(certificates.resolve("tls.crt"))) {
+            // Before the first installation the secret is not there. Members that run all the same will not answer.
+            return null;
+        }
+        try {
+            return certificates == null
+                    ? null
+                    : MemberCertificates.read(new RosterProperties.Tls(certificates.resolve("tls.crt"),
+                            certificates.resolve("tls.key"), certificates.resolve("ca.crt")));
+        } catch (StartRefusedException e) {
+            throw new Refused(
+                    "--certificates=" + certificates + " is no folder with tls.crt, tls.key and ca.crt in PEM."
+                            + " Give the files that the members have in roster.cluster.tls.");
+        }
+    }
+
+    private static List<MemberAddress> members(String option, @Nullable List<String> given) throws Refused {
+        if (given == null || given.isEmpty()) {
+            throw new Refused(option + " is missing. Name members as name=host:port, with commas between them.");
+        }
+        try {
+            return given.stream().map(MemberAddress::valueOf).toList();
+        } catch (IllegalArgumentException e) {
+            throw new Refused(option + ": " + e.getMessage() + ".");
+        }
+    }
+}
