@@ -1,8 +1,7 @@
 # Every value of the chart, with its type, its default and what it does. values.schema.json refuses what does not fit.
 
 # integer, 1, 3, 5 or 7: number of members. The cluster goes on while a majority runs: 3 survive the loss of one, 5 of two.
-# An upgrade with more lets them join the running cluster. Before one with fewer, an admin removes those that go (helm/README.md); it is
-# refused otherwise. With 1 there is a single server that replicates nothing, and that cannot become a cluster.
+# An upgrade with another number changes the members of the running cluster too (helm/README.md). With 1 nothing is replicated.
 replicaCount: 3
 
 image:
@@ -28,8 +27,22 @@ fullnameOverride: ""
 # over what the chart sets itself.
 properties: {}
 
-# list of environment variables as in a container of Kubernetes: for secrets that properties need and for JDK_JAVA_OPTIONS.
+# map of string to {name, key}: properties of the server whose values are in secrets of yours, such as
+# roster.security.ldap.reader-password: {name: ldap, key: password}. Members read them as files when they start.
+secretProperties: {}
+
+# list of strings: names of secrets of yours for properties that name a file. Each key is /etc/roster/files/<secret>/<key>.
+secretFiles: []
+
+# list of environment variables as in a container of Kubernetes, such as JDK_JAVA_OPTIONS.
 extraEnv: []
+
+# string, text or json: how members write their log. json is one object a line, in Elastic Common Schema.
+logFormat: text
+
+tracing:
+  # string: address of a collector that takes traces by OTLP over HTTP, such as http://collector.observability:4318; empty means none.
+  endpoint: ""
 
 admin:
   # string: name of a secret whose key 'password' holds the password that the user 'admin' gets at the first start. Empty means
@@ -39,7 +52,7 @@ admin:
 secrets:
   # string: name of a secret whose key 'master-key' holds the master key that protects secrets of configuration ({secret}), as
   # 'bin/roster master-key' writes it. Empty means that the chart makes one and keeps it, also when the release is uninstalled. Give one
-  # when charts are rendered outside the cluster (Argo CD, 'helm template'). A single server makes its own, in its volume.
+  # when charts are rendered outside the cluster (Argo CD, 'helm template').
   masterKeySecret: ""
 
 persistence:
@@ -56,8 +69,21 @@ tls:
   # that the chart makes an authority and a certificate at the first install and keeps them over upgrades. Give one when
   # charts are rendered outside the cluster (Argo CD, 'helm template'), because the chart would make new ones every time.
   existingSecret: ""
-  # integer, days: how long a certificate that the chart makes is valid.
+  # integer, days: how long a members' certificate is valid that the chart or cert-manager makes.
   validityDays: 3650
+
+certManager:
+  # boolean: whether cert-manager makes the members' certificate, under an authority that signs nothing else. It is renewed after half
+  # of tls.validityDays, and a member takes the new one up at its next start.
+  members: false
+  # boolean: whether cert-manager makes the certificate by which clients know the server, which answers by https then. A renewed one is
+  # taken up without a restart.
+  clients: false
+  # {name, kind, group}: who signs the certificate for clients. Empty means an authority of this release, whose certificate is ca.crt in
+  # the secret <name>-clients-tls.
+  issuerRef: {}
+  # list of strings: the names in the certificate for clients. Empty means those of service and members in the cluster, and localhost.
+  dnsNames: []
 
 service:
   # string, ClusterIP, NodePort or LoadBalancer: how clients reach the API and the console.
@@ -67,6 +93,12 @@ service:
   # string: name of a secret with tls.crt and tls.key, such as cert-manager makes, by which clients know the server; it answers by https
   # then. A renewed certificate is taken up without a restart. Empty means http.
   tlsSecret: ""
+  # string: the name by which the chart's jobs call the service and Prometheus knows it, if the certificate does not name
+  # <name>.<namespace>.svc.
+  tlsHost: ""
+  # string: the key of the secret with the certificate for clients that the chart's jobs and Prometheus trust. Empty means ca.crt with an
+  # authority of this release, else tls.crt.
+  tlsTrustKey: ""
   # map of string to string: annotations of the service for clients.
   annotations: {}
 
@@ -78,8 +110,73 @@ protocols: {}
 networkPolicy:
   # boolean: whether only members may reach the members' port 7401, and only 'clients' port 7400.
   enabled: true
-  # list of NetworkPolicyPeer: who may reach port 7400; empty means everybody, who then still has to sign in.
+  # list of NetworkPolicyPeer: who may reach port 7400; empty means everybody, who then still has to sign in. Name Prometheus too.
   clients: []
+
+serviceMonitor:
+  # boolean: whether the Prometheus operator is told to scrape every member, as the job 'roster'. Needs tokenSecret or userSecret.
+  enabled: false
+  # string: name of a secret whose key 'token' holds a token of Roster. Tokens end after a year at the latest.
+  tokenSecret: ""
+  # string: name of a secret with 'username' and 'password' of a user of Roster, whose role may be 'reader'.
+  userSecret: ""
+  # string, such as 30s: time between two scrapes.
+  interval: 30s
+  # map of string to string: labels by which your Prometheus finds it.
+  labels: {}
+
+prometheusRule:
+  # boolean: whether the Prometheus operator is given Roster's alerts (docs/operating/monitoring.md).
+  enabled: false
+  # map of string to string: labels by which your Prometheus finds them.
+  labels: {}
+
+dashboard:
+  # boolean: whether there is a ConfigMap with Roster's dashboard, for the sidecar of Grafana.
+  enabled: false
+  # string: namespace of the ConfigMap; empty means that of the release.
+  namespace: ""
+  # map of string to string: labels by which the sidecar finds it; empty means grafana_dashboard: "1".
+  labels: {}
+  # map of string to string: annotations of the ConfigMap, such as the one that names a folder.
+  annotations: {}
+
+backup:
+  # boolean: whether a CronJob takes backups and verifies each. Needs existingClaim or s3Url, and tokenSecret or userSecret.
+  enabled: false
+  # string: when, as a CronJob has it.
+  schedule: "17 3 * * *"
+  # integer: how many verified backups are kept.
+  keep: 7
+  # integer, seconds: after which a backup that is not done has failed.
+  deadlineSeconds: 3600
+  # string: name of a secret whose key 'token' holds the token of an admin. Tokens end after a year at the latest.
+  tokenSecret: ""
+  # string: name of a secret with 'username' and 'password' of an admin.
+  userSecret: ""
+  # string: name of a volume claim of yours that takes the backups.
+  existingClaim: ""
+  # string: s3://bucket/prefix, where the backups go instead.
+  s3Url: ""
+  # string: address of the storage; empty means that of AWS.
+  s3Endpoint: ""
+  # string: region of the bucket; empty means the default of 'backups take'.
+  s3Region: ""
+  # string: name of a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  s3Secret: ""
+  # string: name of a secret whose key 'ca.crt' holds the authority of the storage, if Java does not trust it.
+  s3CaSecret: ""
+
+jobs:
+  # boolean: whether the job that removes members is there although the chart is rendered outside the cluster. For Argo CD, which runs it
+  # before every sync. Not for output of 'helm template' that is applied as it is.
+  shrinkAlways: false
+  # ResourceRequirements of the pods that back up, remove members and test. Empty means 100m of a processor and 512Mi.
+  resources: {}
+  # map of string to string: annotations of those pods, such as the one that keeps a service mesh out.
+  podAnnotations: {}
+  # map of string to string: further labels of those pods.
+  podLabels: {}
 
 podDisruptionBudget:
   # boolean: whether voluntary disruptions, such as draining a node, take one member at a time.
@@ -126,7 +223,8 @@ serviceAccount:
 # until enough of them are back.
 upgradeWithoutMajority: false
 
-# integer, seconds: how long a member may take to stop before it is killed.
+# integer, seconds: how long a member may take to stop before it is killed. It hands the lead over and answers what it has begun, which
+# may take half a minute.
 terminationGracePeriodSeconds: 60
 
 # map of string to string: annotations of the pods.

@@ -24,6 +24,10 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{- define "roster.labels" -}}
 {{ include "roster.selectorLabels" . }}
+{{ include "roster.versionLabels" . }}
+{{- end -}}
+
+{{- define "roster.versionLabels" -}}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
@@ -45,18 +49,84 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end -}}
 {{- end -}}
 
+{{/* The secret with the members' certificate. */}}
 {{- define "roster.tlsSecret" -}}
-{{- default (printf "%s-cluster-tls" (include "roster.fullname" .)) .Values.tls.existingSecret -}}
+{{- $made := printf "%s-%s-tls" (include "roster.fullname" .) ((.Values.certManager).members | empty | ternary "cluster" "members") -}}
+{{- default $made .Values.tls.existingSecret -}}
+{{- end -}}
+
+{{/* The secret with the certificate that clients see, empty if they use http. */}}
+{{- define "roster.clientTlsSecret" -}}
+{{- if (.Values.certManager).clients -}}
+{{- printf "%s-clients-tls" (include "roster.fullname" .) -}}
+{{- else -}}
+{{- .Values.service.tlsSecret | default "" -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The key of that secret which the chart's own callers trust. Not every secret has a ca.crt, and a certificate may be trusted itself. */}}
+{{- define "roster.trustKey" -}}
+{{- $ownAuthority := and (.Values.certManager).clients (not (.Values.certManager).issuerRef) -}}
+{{- .Values.service.tlsTrustKey | default ($ownAuthority | empty | ternary "tls.crt" "ca.crt") -}}
+{{- end -}}
+
+{{- define "roster.scheme" -}}
+{{- include "roster.clientTlsSecret" . | empty | ternary "http" "https" -}}
+{{- end -}}
+
+{{- define "roster.serviceHost" -}}
+{{- printf "%s.%s.svc" (include "roster.fullname" .) .Release.Namespace -}}
+{{- end -}}
+
+{{/* The name by which the chart's own callers know the service. */}}
+{{- define "roster.calledHost" -}}
+{{- .Values.service.tlsHost | default (include "roster.serviceHost" .) -}}
+{{- end -}}
+
+{{- define "roster.url" -}}
+{{- printf "%s://%s:%d" (include "roster.scheme" .) (include "roster.calledHost" .) (int .Values.service.port) -}}
 {{- end -}}
 
 {{/*
-Whether the chart makes the master key: empty if not. A server on its own makes one itself, in its volume. What is set by 'properties' or
-'extraEnv' would contradict one of ours. And outside the cluster nobody knows which key there is: then a secret that has to be there
-already, as that with the certificates, is not found.
+Whether the chart sees what is in the cluster: empty with 'helm template' and Argo CD. Helm may list secrets, since it keeps releases in
+them, and a list is something even when it has no items.
+*/}}
+{{- define "roster.sees" -}}
+{{- if lookup "apps/v1" "StatefulSet" .Release.Namespace (include "roster.fullname" .) -}}true
+{{- else if lookup "v1" "Secret" .Release.Namespace "" -}}true
+{{- end -}}
+{{- end -}}
+
+{{/*
+Whether members listen for each other: empty if not. A single server does so too, since Kubernetes would not restart it for pods that wait
+for it; but only where it has a certificate that stays the same.
+*/}}
+{{- define "roster.clustered" -}}
+{{- if or (gt (int .Values.replicaCount) 1) (.Values.certManager).members -}}true
+{{- else if not .Values.tls.existingSecret -}}{{- include "roster.sees" . -}}
+{{- else if or (not (include "roster.sees" .)) (lookup "v1" "Secret" .Release.Namespace .Values.tls.existingSecret) -}}true
+{{- end -}}
+{{- end -}}
+
+{{/* Whether there is a job that removes members: empty if not. Whoever applies the output of 'helm template' would run it at once. */}}
+{{- define "roster.shrinks" -}}
+{{- if and (include "roster.clustered" .) (or (include "roster.sees" .) (.Values.jobs).shrinkAlways) -}}true{{- end -}}
+{{- end -}}
+
+{{/* The bytes of a certificate in a secret. Names stand in them as they are, so they are found without a function that reads one. */}}
+{{- define "roster.certificateBytes" -}}
+{{- regexReplaceAll "-----[A-Z ]+-----|\\s" (b64dec (. | default "")) "" | b64dec -}}
+{{- end -}}
+
+{{/*
+Whether the chart makes the master key: empty if not. What is set by 'properties', 'secretProperties' or 'extraEnv' would contradict one
+of ours. And outside the cluster nobody knows which key there is: then a secret that has to be there already, as that with the
+certificates, is not found. A single server without a key makes one itself, in its volume.
 */}}
 {{- define "roster.makesMasterKey" -}}
-{{- $makes := and (gt (int .Values.replicaCount) 1) (not (.Values.secrets).masterKeySecret) -}}
-{{- range $name, $_ := .Values.properties -}}
+{{- $makes := not (.Values.secrets).masterKeySecret -}}
+{{- if and (or (eq (int .Values.replicaCount) 1) (.Values.certManager).members) (not (include "roster.sees" .)) -}}{{- $makes = false -}}{{- end -}}
+{{- range $name := keys (.Values.properties | default dict) (.Values.secretProperties | default dict) -}}
 {{- if hasPrefix "roster.secrets.masterkey" (lower $name | replace "-" "") -}}{{- $makes = false -}}{{- end -}}
 {{- end -}}
 {{- range .Values.extraEnv -}}
@@ -82,12 +152,12 @@ already, as that with the certificates, is not found.
 {{- printf "%s-%d.%s.%s.svc" (include "roster.fullname" .root) (int .ordinal) (include "roster.headless" .root) .root.Release.Namespace -}}
 {{- end -}}
 
-{{/* All members as the server wants them: id=host:port, with commas. */}}
+{{/* Members as the server wants them: id=host:port, with commas. Called with a dict of root and ordinals. */}}
 {{- define "roster.members" -}}
 {{- $members := list -}}
-{{- range $ordinal := until (int .Values.replicaCount) -}}
-{{- $host := include "roster.memberHost" (dict "root" $ "ordinal" $ordinal) -}}
-{{- $members = append $members (printf "%s-%d=%s:7401" (include "roster.fullname" $) $ordinal $host) -}}
+{{- range $ordinal := .ordinals -}}
+{{- $host := include "roster.memberHost" (dict "root" $.root "ordinal" $ordinal) -}}
+{{- $members = append $members (printf "%s-%d=%s:7401" (include "roster.fullname" $.root) $ordinal $host) -}}
 {{- end -}}
 {{- join "," $members -}}
 {{- end -}}
@@ -100,105 +170,3 @@ already, as that with the certificates, is not found.
 {{- end -}}
 {{- toJson $ports -}}
 {{- end }}
-
-{{/* Refuses what a schema cannot express. */}}
-{{- define "roster.check" -}}
-{{- $taken := dict (toString (int .Values.service.port)) "service.port" -}}
-{{- range $name, $port := include "roster.protocolPorts" . | fromJson -}}
-{{- with get $taken (toString (int $port)) -}}
-{{- fail (printf "protocols.%s is %d, and so is %s: give each a port of its own" $name (int $port) .) -}}
-{{- end -}}
-{{- $_ := set $taken (toString (int $port)) (printf "protocols.%s" $name) -}}
-{{- end -}}
-{{- $replicas := int .Values.replicaCount -}}
-{{- if eq (mod $replicas 2) 0 -}}
-{{- fail (printf "replicaCount must be odd (1, 3, 5 or 7) and is %d: an even number of members survives no more failures than one member less" $replicas) -}}
-{{- end -}}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "roster.fullname" .) -}}
-{{- if $running -}}
-{{- $before := int $running.spec.replicas -}}
-{{- if eq $before 0 -}}
-{{- fail (printf "the members are stopped: the StatefulSet has 0 replicas. Start them before you upgrade, as many as there were: kubectl -n %s scale statefulset %s --replicas=%d" .Release.Namespace (include "roster.fullname" .) $replicas) -}}
-{{- end -}}
-{{- if and (ne $before $replicas) (or (eq $before 1) (eq $replicas 1)) -}}
-{{- fail (printf "replicaCount cannot change from %d to %d: a single server knows no other members. Install another release with replicaCount=%d and restore a backup of this one there (docs/operating/backup.md)" $before $replicas $replicas) -}}
-{{- end -}}
-{{- if gt $replicas $before -}}
-{{- include "roster.checkMore" (dict "root" . "before" $before) -}}
-{{- else if lt $replicas $before -}}
-{{- include "roster.checkFewer" (dict "root" . "before" $before) -}}
-{{- end -}}
-{{- include "roster.checkMajority" (dict "root" . "replicas" (min $before $replicas)) -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Refuses members that the others could not believe, or that would start with the data of an earlier one. */}}
-{{- define "roster.checkMore" -}}
-{{- $root := .root -}}
-{{- $namespace := $root.Release.Namespace -}}
-{{- $secret := include "roster.tlsSecret" $root -}}
-{{- $certificate := dig "data" "tls.crt" "" (lookup "v1" "Secret" $namespace $secret) | b64dec -}}
-{{- /* The names stand in a certificate as they are, so they are found without a function that reads one. */}}
-{{- $names := regexReplaceAll "-----[A-Z ]+-----|\\s" $certificate "" | b64dec -}}
-{{- range $ordinal := untilStep .before (int $root.Values.replicaCount) 1 -}}
-{{- $host := include "roster.memberHost" (dict "root" $root "ordinal" $ordinal) -}}
-{{- if not (or $root.Values.tls.existingSecret (contains $host $names)) -}}
-{{- fail (printf "replicaCount cannot change from %d to %d yet: the members' certificate does not name %s. Renew it first, which restarts all members together: kubectl -n %s delete secret %s, upgrade with replicaCount=%d, kubectl -n %s delete pod -l app.kubernetes.io/instance=%s" $.before (int $root.Values.replicaCount) $host $namespace $secret $.before $namespace $root.Release.Name) -}}
-{{- end -}}
-{{- $claim := printf "data-%s-%d" (include "roster.fullname" $root) $ordinal -}}
-{{- if lookup "v1" "PersistentVolumeClaim" $namespace $claim -}}
-{{- fail (printf "the volume claim %s has the data of a member that was removed, and one that is added begins without data: kubectl -n %s delete pvc %s" $claim $namespace $claim) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/*
-Refuses to take away members that still have a vote: the others would count them as failed for ever. One that was removed ends with exit
-code 0, and when Kubernetes starts it again, it says why it ends.
-*/}}
-{{- define "roster.checkFewer" -}}
-{{- $root := .root -}}
-{{- $there := list -}}
-{{- range $ordinal := untilStep (int $root.Values.replicaCount) .before 1 -}}
-{{- $name := printf "%s-%d" (include "roster.fullname" $root) $ordinal -}}
-{{- $pod := lookup "v1" "Pod" $root.Release.Namespace $name -}}
-{{- $removed := false -}}
-{{- range dig "status" "containerStatuses" list $pod -}}
-{{- if eq .name "roster" -}}
-{{- range list (dig "state" "terminated" dict .) (dig "lastState" "terminated" dict .) -}}
-{{- if and . (or (eq (int .exitCode) 0) (contains "This member was removed from the cluster" (.message | default ""))) -}}
-{{- $removed = true -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-{{- if or (not $removed) (eq (include "roster.isReady" $pod) "True") -}}{{- $there = append $there $name -}}{{- end -}}
-{{- end -}}
-{{- if $there -}}
-{{- fail (printf "replicaCount cannot change from %d to %d yet: %s still may have a vote. Remove them from the cluster first, one after the other: bin/roster members remove %s (helm/README.md)" .before (int $root.Values.replicaCount) (join ", " $there) (last $there)) -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Whether a pod is ready: True, or something else. */}}
-{{- define "roster.isReady" -}}
-{{- range dig "status" "conditions" list . -}}
-{{- if eq .type "Ready" -}}{{- .status -}}{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Refuses an upgrade whose first step would take the majority away: Kubernetes begins with the last pod, whatever the others do. */}}
-{{- define "roster.checkMajority" -}}
-{{- $root := .root -}}
-{{- $replicas := int .replicas -}}
-{{- $majority := add1 (div $replicas 2) | int -}}
-{{- $ready := list -}}
-{{- $others := list -}}
-{{- range $ordinal := until $replicas -}}
-{{- $name := printf "%s-%d" (include "roster.fullname" $root) $ordinal -}}
-{{- if eq (include "roster.isReady" (lookup "v1" "Pod" $root.Release.Namespace $name)) "True" -}}{{- $ready = append $ready $ordinal -}}{{- else -}}{{- $others = append $others $name -}}{{- end -}}
-{{- end -}}
-{{- $left := without $ready (sub $replicas 1 | int) -}}
-{{- if and (ge (len $ready) $majority) (lt (len $left) $majority) (gt $replicas 1) (not $root.Values.upgradeWithoutMajority) -}}
-{{- fail (printf "not ready: %s. An upgrade begins with %s-%d, and the cluster would lose its majority. Wait until all members are ready or repair them first; upgradeWithoutMajority=true upgrades all the same" (join ", " $others) (include "roster.fullname" $root) (sub $replicas 1)) -}}
-{{- end -}}
-{{- end -}}

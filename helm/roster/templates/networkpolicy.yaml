@@ -20,7 +20,7 @@ spec:
         - port: {{ $name }}
           protocol: TCP
         {{- end }}
-        {{- with .Values.protocols.dns }}
+        {{- with (.Values.protocols).dns }}
         - port: dns-udp
           protocol: UDP
         {{- end }}
@@ -31,8 +31,11 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "roster.selectorLabels" $ | nindent 14 }}
+        - podSelector:
+            matchLabels:
+              {{- include "roster.jobSelectorLabels" $ | nindent 14 }}
       {{- end }}
-    {{- if gt (int .Values.replicaCount) 1 }}
+    {{- if include "roster.clustered" . }}
     - ports:
         - port: raft
           protocol: TCP
@@ -40,5 +43,11 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "roster.selectorLabels" . | nindent 14 }}
+        {{- if include "roster.shrinks" . }}
+        - podSelector:
+            matchLabels:
+              {{- include "roster.jobSelectorLabels" . | nindent 14 }}
+              app.kubernetes.io/component: shrink
+        {{- end }}
     {{- end }}
 {{- end }}

@@ -6,6 +6,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "roster.labels" . | nindent 4 }}
+    app.kubernetes.io/component: members
 spec:
   type: ClusterIP
   clusterIP: None
@@ -21,13 +22,13 @@ spec:
       port: {{ int $port }}
       targetPort: {{ $name }}
     {{- end }}
-    {{- with .Values.protocols.dns }}
+    {{- with (.Values.protocols).dns }}
     - name: dns-udp
       port: {{ int . }}
       targetPort: dns-udp
       protocol: UDP
     {{- end }}
-    {{- if gt (int .Values.replicaCount) 1 }}
+    {{- if include "roster.clustered" . }}
     - name: raft
       port: 7401
       targetPort: raft

@@ -25,7 +25,7 @@ spec:
       port: {{ int $port }}
       targetPort: {{ $name }}
     {{- end }}
-    {{- with .Values.protocols.dns }}
+    {{- with (.Values.protocols).dns }}
     - name: dns-udp
       port: {{ int . }}
       targetPort: dns-udp

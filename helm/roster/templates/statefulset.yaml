@@ -1,5 +1,6 @@
 {{- include "roster.check" . -}}
-{{- $clustered := gt (int .Values.replicaCount) 1 -}}
+{{- $clustered := include "roster.clustered" . -}}
+{{- $clientTlsSecret := include "roster.clientTlsSecret" . -}}
 {{- $masterKeySecret := include "roster.masterKeySecret" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -42,19 +43,12 @@ spec:
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
       {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 7400
-        runAsGroup: 7400
-        fsGroup: 7400
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+      {{- include "roster.podSecurity" . | nindent 6 }}
       containers:
         - name: roster
           image: {{ include "roster.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          # The status of the pod says why a member has ended: 'kubectl describe pod', and the chart's check before members are taken away.
+          # The status of the pod says why a member has ended: 'kubectl describe pod'.
           terminationMessagePolicy: FallbackToLogsOnError
           {{- with .Values.properties }}
           args:
@@ -78,7 +72,7 @@ spec:
             - name: ROSTER_SECRETS_MASTERKEYFILE
               value: /etc/roster/secrets/master-key
             {{- end }}
-            {{- if .Values.service.tlsSecret }}
+            {{- if $clientTlsSecret }}
             - name: SERVER_SSL_CERTIFICATE
               value: /etc/roster/tls/tls.crt
             - name: SERVER_SSL_CERTIFICATEPRIVATEKEY
@@ -93,8 +87,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['controller-revision-hash']
+            - name: ROSTER_DEPLOYMENT_PODUID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
             - name: ROSTER_CLUSTER_MEMBERS
-              value: {{ include "roster.members" . | quote }}
+              value: {{ include "roster.members" (dict "root" . "ordinals" (until (int .Values.replicaCount))) | quote }}
             - name: ROSTER_CLUSTER_JOINSBYITSELF
               value: "true"
             - name: ROSTER_CLUSTER_BINDADDRESS
@@ -120,6 +118,18 @@ spec:
               value: {{ int $port | quote }}
             {{- end }}
             {{- end }}
+            {{- if eq (.Values.logFormat | default "text") "json" }}
+            - name: LOGGING_STRUCTURED_FORMAT_CONSOLE
+              value: ecs
+            {{- end }}
+            {{- with (.Values.tracing).endpoint }}
+            - name: ROSTER_TRACING_ENDPOINT
+              value: {{ . | quote }}
+            {{- end }}
+            {{- if .Values.secretProperties }}
+            - name: SPRING_CONFIG_IMPORT
+              value: configtree:/etc/roster/properties/
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -130,7 +140,7 @@ spec:
             - name: {{ $name }}
               containerPort: {{ int $port }}
             {{- end }}
-            {{- with .Values.protocols.dns }}
+            {{- with (.Values.protocols).dns }}
             - name: dns-udp
               containerPort: {{ int . }}
               protocol: UDP
@@ -143,7 +153,7 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: http
-              {{- if .Values.service.tlsSecret }}
+              {{- if $clientTlsSecret }}
               scheme: HTTPS
               {{- end }}
             periodSeconds: 5
@@ -152,7 +162,7 @@ spec:
             httpGet:
               path: /actuator/health/liveness
               port: http
-              {{- if .Values.service.tlsSecret }}
+              {{- if $clientTlsSecret }}
               scheme: HTTPS
               {{- end }}
             periodSeconds: {{ int64 .Values.probes.periodSeconds }}
@@ -163,7 +173,7 @@ spec:
             httpGet:
               path: /actuator/health/{{ .Values.probes.serviceLeadsTo | default "readiness" }}
               port: http
-              {{- if .Values.service.tlsSecret }}
+              {{- if $clientTlsSecret }}
               scheme: HTTPS
               {{- end }}
             periodSeconds: {{ int64 .Values.probes.periodSeconds }}
@@ -171,12 +181,7 @@ spec:
             failureThreshold: 2
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+          {{- include "roster.containerSecurity" . | nindent 10 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/roster
@@ -192,7 +197,7 @@ spec:
               mountPath: /etc/roster/secrets
               readOnly: true
             {{- end }}
-            {{- if .Values.service.tlsSecret }}
+            {{- if $clientTlsSecret }}
             - name: tls
               mountPath: /etc/roster/tls
               readOnly: true
@@ -200,6 +205,16 @@ spec:
             {{- if $clustered }}
             - name: cluster-tls
               mountPath: /etc/roster/cluster-tls
+              readOnly: true
+            {{- end }}
+            {{- if .Values.secretProperties }}
+            - name: properties
+              mountPath: /etc/roster/properties
+              readOnly: true
+            {{- end }}
+            {{- range $index, $name := .Values.secretFiles }}
+            - name: files-{{ $index }}
+              mountPath: /etc/roster/files/{{ $name }}
               readOnly: true
             {{- end }}
       volumes:
@@ -223,7 +238,7 @@ spec:
               - key: master-key
                 path: master-key
         {{- end }}
-        {{- with .Values.service.tlsSecret }}
+        {{- with $clientTlsSecret }}
         - name: tls
           secret:
             secretName: {{ . }}
@@ -233,6 +248,25 @@ spec:
         - name: cluster-tls
           secret:
             secretName: {{ include "roster.tlsSecret" . }}
+            defaultMode: 0440
+        {{- end }}
+        {{- with .Values.secretProperties }}
+        - name: properties
+          projected:
+            defaultMode: 0440
+            sources:
+              {{- range $property, $from := . }}
+              - secret:
+                  name: {{ $from.name | quote }}
+                  items:
+                    - key: {{ $from.key | quote }}
+                      path: {{ $property | quote }}
+              {{- end }}
+        {{- end }}
+        {{- range $index, $name := .Values.secretFiles }}
+        - name: files-{{ $index }}
+          secret:
+            secretName: {{ $name | quote }}
             defaultMode: 0440
         {{- end }}
       {{- with .Values.topologySpread }}

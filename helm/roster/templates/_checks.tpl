@@ -1,0 +1,122 @@
+{{/* Refuses what a schema cannot express. */}}
+{{- define "roster.check" -}}
+{{- $taken := dict (toString (int .Values.service.port)) "service.port" -}}
+{{- range $name, $port := include "roster.protocolPorts" . | fromJson -}}
+{{- with get $taken (toString (int $port)) -}}
+{{- fail (printf "protocols.%s is %d, and so is %s: give each a port of its own" $name (int $port) .) -}}
+{{- end -}}
+{{- $_ := set $taken (toString (int $port)) (printf "protocols.%s" $name) -}}
+{{- end -}}
+{{- include "roster.checkChoices" . -}}
+{{- $replicas := int .Values.replicaCount -}}
+{{- if eq (mod $replicas 2) 0 -}}
+{{- fail (printf "replicaCount must be odd (1, 3, 5 or 7) and is %d: an even number of members survives no more failures than one member less" $replicas) -}}
+{{- end -}}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "roster.fullname" .) -}}
+{{- if $running -}}
+{{- $before := int $running.spec.replicas -}}
+{{- if eq $before 0 -}}
+{{- fail (printf "the members are stopped: the StatefulSet has 0 replicas. Start them before you upgrade, as many as there were: kubectl -n %s scale statefulset %s --replicas=%d" .Release.Namespace (include "roster.fullname" .) $replicas) -}}
+{{- end -}}
+{{- if gt $replicas $before -}}
+{{- include "roster.checkMore" (dict "root" . "before" $before) -}}
+{{- else if and (lt $replicas $before) (not (include "roster.shrinks" .)) -}}
+{{- fail (printf "replicaCount cannot change from %d to %d: the secret %s of tls.existingSecret is not there, and members are removed with it" $before $replicas .Values.tls.existingSecret) -}}
+{{- end -}}
+{{- include "roster.checkMajority" (dict "root" . "replicas" (min $before $replicas)) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Refuses values that exclude each other, and those that lack another one. */}}
+{{- define "roster.checkChoices" -}}
+{{- $certManager := .Values.certManager | default dict -}}
+{{- if and $certManager.members .Values.tls.existingSecret -}}
+{{- fail "certManager.members and tls.existingSecret both say where the members' certificate comes from: keep one of them" -}}
+{{- end -}}
+{{- if and $certManager.clients .Values.service.tlsSecret -}}
+{{- fail "certManager.clients and service.tlsSecret both say where the certificate for clients comes from: keep one of them" -}}
+{{- end -}}
+{{- if and $certManager.clients $certManager.dnsNames (not (has (include "roster.calledHost" .) $certManager.dnsNames)) (not .Values.service.tlsHost) -}}
+{{- fail (printf "certManager.dnsNames lacks %s, which the chart's jobs call: add it, or name one of them in service.tlsHost" (include "roster.serviceHost" .)) -}}
+{{- end -}}
+{{- $monitor := .Values.serviceMonitor | default dict -}}
+{{- if and $monitor.enabled (eq (empty $monitor.tokenSecret) (empty $monitor.userSecret)) -}}
+{{- fail "serviceMonitor needs one of tokenSecret and userSecret: metrics are for those who sign in (helm/README.md)" -}}
+{{- end -}}
+{{- $backup := .Values.backup | default dict -}}
+{{- if $backup.enabled -}}
+{{- if eq (empty $backup.existingClaim) (empty $backup.s3Url) -}}
+{{- fail "backup needs one of existingClaim and s3Url, which say where backups go" -}}
+{{- end -}}
+{{- if and $backup.s3Url (not $backup.s3Secret) -}}
+{{- fail "backup.s3Url needs backup.s3Secret, a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY" -}}
+{{- end -}}
+{{- if eq (empty $backup.tokenSecret) (empty $backup.userSecret) -}}
+{{- fail "backup needs one of tokenSecret and userSecret, with the credentials of an admin (helm/README.md)" -}}
+{{- end -}}
+{{- end -}}
+{{- range $name, $_ := .Values.secretProperties -}}
+{{- if hasKey ($.Values.properties | default dict) $name -}}
+{{- fail (printf "%s is in properties and in secretProperties: keep one of them" $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Refuses members that the others could not hear or believe, or that would start with the data of another cluster. */}}
+{{- define "roster.checkMore" -}}
+{{- $root := .root -}}
+{{- $name := include "roster.fullname" $root -}}
+{{- $namespace := $root.Release.Namespace -}}
+{{- $refusal := printf "replicaCount cannot change from %d to %d yet" .before (int $root.Values.replicaCount) -}}
+{{- $secret := include "roster.tlsSecret" $root -}}
+{{- $data := dig "data" dict (lookup "v1" "Secret" $namespace $secret) -}}
+{{- $names := include "roster.certificateBytes" (get $data "tls.crt") -}}
+{{- $last := include "roster.memberHost" (dict "root" $root "ordinal" (sub $root.Values.replicaCount 1)) -}}
+{{- $named := or $root.Values.tls.existingSecret ($root.Values.certManager).members (contains $last $names) -}}
+{{- $renewed := and (not $named) (contains (include "roster.memberHost" (dict "root" $root "ordinal" 0)) $names) -}}
+{{- if or (eq .before 1) $renewed -}}
+{{- range $ordinal := until .before -}}
+{{- $pod := lookup "v1" "Pod" $namespace (printf "%s-%d" $name $ordinal) -}}
+{{- if not (contains "ROSTER_DEPLOYMENT_PODUID" (toJson $pod)) -}}
+{{- fail (printf "%s: %s-%d does not run as this chart makes it, and would not hear new members. Upgrade with replicaCount=%d first, and wait until that is done: kubectl -n %s rollout status statefulset/%s" $refusal $name $ordinal $.before $namespace $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if not (or $named (hasKey $data "next.crt")) -}}
+{{- fail (printf "%s: the members' certificate does not name %s. Renew it first, which restarts all members together: kubectl -n %s delete secret %s, upgrade with replicaCount=%d, kubectl -n %s delete pod -l app.kubernetes.io/instance=%s" $refusal (include "roster.memberHost" (dict "root" $root "ordinal" .before)) $namespace $secret .before $namespace $root.Release.Name) -}}
+{{- end -}}
+{{- /* A member that was removed sets its data aside. Members of an earlier installation would go on as a cluster of their own. */}}
+{{- $begun := dig "metadata" "creationTimestamp" "9" (lookup "v1" "PersistentVolumeClaim" $namespace (printf "data-%s-0" $name)) -}}
+{{- range $ordinal := untilStep .before (int $root.Values.replicaCount) 1 -}}
+{{- $claim := printf "data-%s-%d" $name $ordinal -}}
+{{- with lookup "v1" "PersistentVolumeClaim" $namespace $claim -}}
+{{- if lt (.metadata.creationTimestamp | default "0") $begun -}}
+{{- fail (printf "%s: the volume claim %s is older than that of the first member, and may have the data of another cluster: kubectl -n %s delete pvc %s" $refusal $claim $namespace $claim) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Whether a pod is ready: True, or something else. */}}
+{{- define "roster.isReady" -}}
+{{- range dig "status" "conditions" list . -}}
+{{- if eq .type "Ready" -}}{{- .status -}}{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Refuses an upgrade whose first step would take the majority away: Kubernetes begins with the last pod, whatever the others do. */}}
+{{- define "roster.checkMajority" -}}
+{{- $root := .root -}}
+{{- $replicas := int .replicas -}}
+{{- $majority := add1 (div $replicas 2) | int -}}
+{{- $ready := list -}}
+{{- $others := list -}}
+{{- range $ordinal := until $replicas -}}
+{{- $name := printf "%s-%d" (include "roster.fullname" $root) $ordinal -}}
+{{- if eq (include "roster.isReady" (lookup "v1" "Pod" $root.Release.Namespace $name)) "True" -}}{{- $ready = append $ready $ordinal -}}{{- else -}}{{- $others = append $others $name -}}{{- end -}}
+{{- end -}}
+{{- $left := without $ready (sub $replicas 1 | int) -}}
+{{- if and (ge (len $ready) $majority) (lt (len $left) $majority) (gt $replicas 1) (not $root.Values.upgradeWithoutMajority) -}}
+{{- fail (printf "not ready: %s. An upgrade begins with %s-%d, and the cluster would lose its majority. Wait until all members are ready or repair them first; upgradeWithoutMajority=true upgrades all the same" (join ", " $others) (include "roster.fullname" $root) (sub $replicas 1)) -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,56 @@
+{{- if (.Values.backup).enabled }}
+{{- $backup := .Values.backup }}
+{{- $args := list "backups" "take" (printf "--to=%s" ($backup.s3Url | default "/backups")) (printf "--keep=%d" ($backup.keep | default 7 | int)) (printf "--url=%s" (include "roster.url" .)) }}
+{{- $env := list }}
+{{- $mounts := list }}
+{{- if $backup.tokenSecret }}
+{{- $args = append $args "--token-file=/etc/roster/credentials/token" }}
+{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "credentials" "secret" $backup.tokenSecret "key" "token" "file" "token") | fromYaml) }}
+{{- else }}
+{{- $args = concat $args (list "--user=$(BACKUP_USER)" "--password-file=/etc/roster/credentials/password") }}
+{{- $env = append $env (dict "name" "BACKUP_USER" "valueFrom" (dict "secretKeyRef" (dict "name" $backup.userSecret "key" "username"))) }}
+{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "credentials" "secret" $backup.userSecret "key" "password" "file" "password") | fromYaml) }}
+{{- end }}
+{{- if include "roster.clientTlsSecret" . }}
+{{- $args = append $args "--ca-file=/etc/roster/trust/ca.crt" }}
+{{- $mounts = append $mounts (include "roster.trustMount" . | fromYaml) }}
+{{- end }}
+{{- if $backup.s3Url }}
+{{- with $backup.s3Endpoint }}{{ $args = append $args (printf "--s3-endpoint=%s" .) }}{{ end }}
+{{- with $backup.s3Region }}{{ $args = append $args (printf "--s3-region=%s" .) }}{{ end }}
+{{- with $backup.s3CaSecret }}
+{{- $args = append $args "--s3-ca-file=/etc/roster/s3-trust/ca.crt" }}
+{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "s3-trust" "secret" . "key" "ca.crt" "file" "ca.crt") | fromYaml) }}
+{{- end }}
+{{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+{{- $env = append $env (dict "name" . "valueFrom" (dict "secretKeyRef" (dict "name" $backup.s3Secret "key" .))) }}
+{{- end }}
+{{- else }}
+{{- $mounts = append $mounts (dict "name" "backups" "path" "/backups" "writable" true "source" (dict "persistentVolumeClaim" (dict "claimName" $backup.existingClaim))) }}
+{{- end }}
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  # Kubernetes allows 52 characters, since it adds 11 for each job.
+  name: {{ include "roster.fullname" . | trunc 45 | trimSuffix "-" }}-backup
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "roster.labels" . | nindent 4 }}
+spec:
+  schedule: {{ $backup.schedule | default "17 3 * * *" | quote }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      activeDeadlineSeconds: {{ $backup.deadlineSeconds | default 3600 | int64 }}
+      template:
+        metadata:
+          labels:
+            {{- include "roster.jobLabels" (dict "root" . "component" "backup") | nindent 12 }}
+          {{- with (.Values.jobs).podAnnotations }}
+          annotations:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
+        spec:
+          {{- include "roster.jobPod" (dict "root" . "component" "backup" "serviceAccount" (include "roster.serviceAccountName" .) "args" $args "env" $env "mounts" $mounts) | nindent 10 }}
+{{- end }}
