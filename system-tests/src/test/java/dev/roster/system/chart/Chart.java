@@ -19,11 +19,31 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /**
  * What the chart makes of a set of values, as release {@code demo} in namespace {@code infra}.
  *
- * @param manifests in the order in which Helm would install them
+ * @param manifests in the order in which Helm would install them, if hooks were none
  */
 record Chart(List<Manifest> manifests) {
 
     static final Path FOLDER = Path.of("..", "helm", "roster").toAbsolutePath().normalize();
+
+    private static final String HOOK = "helm.sh/hook:";
+    private static final String DISGUISED_HOOK = "helm.sh/disguised-hook:";
+
+    /** The library shows nothing of hooks, so it renders a copy in which it does not know them as such. */
+    private static final Path WITH_HOOKS = copyWithDisguisedHooks();
+
+    private static Path copyWithDisguisedHooks() {
+        try (var files = Files.walk(FOLDER)) {
+            var copy = Files.createTempDirectory(Path.of("target"), "chart").toAbsolutePath();
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                var target = copy.resolve(FOLDER.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.writeString(target, Files.readString(file).replace(HOOK, DISGUISED_HOOK));
+            }
+            return copy;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     static Chart render() {
         return render("");
@@ -40,9 +60,9 @@ record Chart(List<Manifest> manifests) {
             var file = Files.createTempFile(Path.of("target"), "values", ".yaml");
             try {
                 Files.writeString(file, values);
-                var output = new Helm(FOLDER).template().withName("demo").withNamespace("infra")
+                var output = new Helm(WITH_HOOKS).template().withName("demo").withNamespace("infra")
                         .withKubeVersion("1.31.0").withValuesFile(file.toAbsolutePath()).call();
-                return new Chart(parse(output));
+                return new Chart(parse(output.replace(DISGUISED_HOOK, HOOK)));
             } finally {
                 Files.delete(file);
             }
@@ -90,6 +110,22 @@ record Chart(List<Manifest> manifests) {
 
     Stream<Manifest> matching(String kind) {
         return manifests.stream().filter(manifest -> manifest.kind().equals(kind));
+    }
+
+    /** Every pod that the chart would have run, with its metadata and its spec. */
+    List<Manifest> pods() {
+        return manifests.stream().flatMap(manifest -> switch (manifest.kind()) {
+            case "Pod" -> Stream.of(manifest);
+            case "StatefulSet", "Job" -> Stream.of(new Manifest(manifest.map("spec.template")));
+            case "CronJob" -> Stream.of(new Manifest(manifest.map("spec.jobTemplate.spec.template")));
+            default -> Stream.empty();
+        }).toList();
+    }
+
+    /** The pod whose container has a name: roster, test, backup or shrink. */
+    Manifest pod(String container) {
+        return pods().stream().filter(pod -> pod.text("spec.containers.0.name").equals(container)).findFirst()
+                .orElseThrow(() -> new AssertionError("no pod with the container " + container + " in " + kinds()));
     }
 
     /** Every label selector in the chart, wherever it stands. */

@@ -32,7 +32,8 @@ class ChartRenderingTest {
 
         assertThat(chart.kinds()).containsExactlyInAnyOrder("StatefulSet/demo-roster", "Service/demo-roster",
                 "Service/demo-roster-headless", "Secret/demo-roster-cluster-tls", "Secret/demo-roster-master-key",
-                "ServiceAccount/demo-roster", "NetworkPolicy/demo-roster", "PodDisruptionBudget/demo-roster");
+                "ServiceAccount/demo-roster", "NetworkPolicy/demo-roster", "PodDisruptionBudget/demo-roster",
+                "Pod/demo-roster-test");
         assertThat(chart.statefulSet().get("spec.replicas")).isEqualTo(3);
         assertThat(chart.statefulSet().text("spec.podManagementPolicy")).isEqualTo("Parallel");
         assertThat(chart.manifests()).allSatisfy(
@@ -51,7 +52,8 @@ class ChartRenderingTest {
         var chart = Chart.render("networkPolicy: {clients: [{podSelector: {matchLabels: {app: shop}}}]}");
         var labels = chart.statefulSet().map("spec.template.metadata.labels");
 
-        var ours = chart.podSelectors().stream().filter(selector -> !selector.equals(Map.of("app", "shop"))).toList();
+        var ours = chart.podSelectors().stream().filter(selector -> !selector.equals(Map.of("app", "shop")))
+                .filter(selector -> !selector.containsValue("roster-job")).toList();
 
         // StatefulSet, both services, budget, two of the spread, policy: itself, its two sources.
         assertThat(ours).hasSize(9).allSatisfy(
@@ -222,12 +224,12 @@ class ChartRenderingTest {
 
         var sources = policy.items("spec.ingress").getFirst().items("from");
 
-        assertThat(sources).hasSize(2).anySatisfy(
+        assertThat(sources).hasSize(3).anySatisfy(
                 source -> assertThat(source.get("namespaceSelector")).isEqualTo(Map.of()));
     }
 
     @Test
-    void aSingleServerHasNoClusterAround() {
+    void aSingleServerThatIsRenderedOutsideTheClusterNeedsNoSecret() {
         var chart = Chart.render("replicaCount: 1");
 
         assertThat(chart.matching("Secret")).isEmpty();
@@ -298,7 +300,8 @@ class ChartRenderingTest {
                 """);
 
         assertThat(chart.kinds()).containsExactlyInAnyOrder("StatefulSet/demo-roster", "Service/demo-roster",
-                "Service/demo-roster-headless", "Secret/demo-roster-cluster-tls", "Secret/demo-roster-master-key");
+                "Service/demo-roster-headless", "Secret/demo-roster-cluster-tls", "Secret/demo-roster-master-key",
+                "Pod/demo-roster-test");
         assertThat(chart.statefulSet().text("spec.template.spec.serviceAccountName")).isEqualTo("default");
         assertThat(chart.statefulSet().find("spec.template.spec.topologySpreadConstraints")).isNull();
     }
@@ -345,7 +348,8 @@ class ChartRenderingTest {
 
         assertThat(notes).contains("http://demo-roster.infra.svc:7400",
                 "kubectl -n infra port-forward service/demo-roster 7400:7400",
-                "for i in 0 1 2; do kubectl -n infra exec demo-roster-$i -- cat /var/lib/roster/admin-password",
+                "for i in 0 1 2; do kubectl -n infra exec demo-roster-$i -- java",
+                "/opt/roster/roster.jar admin-password --roster.data-dir=/var/lib/roster",
                 "kubectl -n infra get secret demo-roster-master-key -o yaml");
     }
 }

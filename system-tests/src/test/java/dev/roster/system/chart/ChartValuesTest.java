@@ -55,6 +55,20 @@ class ChartValuesTest {
             fullnameOverride: Not_A_Name                      | /fullnameOverride
             probes: {startupSeconds: 1}                       | /probes/startupSeconds
             topologySpread: [{topologyKey: zone}]             | /topologySpread/0
+            logFormat: xml                                    | /logFormat
+            tracing: {endpoint: 'http://ann:secret@host'}     | /tracing/endpoint
+            secretProperties: {a.b: {name: c}}                | /secretProperties/a.b
+            backup: {schedule: daily}                         | /backup/schedule
+            backup: {s3Url: bucket}                           | /backup/s3Url
+            backup: {enabled: true, tokenSecret: a}           | backup needs one of existingClaim and s3Url
+            backup: {enabled: true, existingClaim: a}         | backup needs one of tokenSecret and userSecret
+            backup: {enabled: true, s3Url: 's3://a'}          | backup.s3Url needs backup.s3Secret
+            serviceMonitor: {enabled: true}                   | serviceMonitor needs one of tokenSecret and userSecret
+            certManager: {issuerRef: {kind: Issuer}}          | /certManager/issuerRef
+            certManager: {clients: true, dnsNames: [a.org]}   | certManager.dnsNames lacks demo-roster.infra.svc
+            {certManager: {members: true}, tls: {existingSecret: a}}              | keep one of them
+            {certManager: {clients: true}, service: {tlsSecret: a}}               | keep one of them
+            {properties: {a: b}, secretProperties: {a: {name: b, key: c}}}        | a is in properties and in secretProperties
             """)
     void refuses(String values, String reason) {
         assertThatThrownBy(() -> Chart.render(values)).isInstanceOf(IllegalStateException.class)

@@ -11,15 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The number of members changes while they run, and no step comes too early. */
 @ResourceLock(KubernetesApi.RESOURCE)
 class ClusterSizeTest {
-
-    private static final String RUNS = """
-            "state": {"running": {}}, "lastState": {}""";
 
     @AutoClose
     private final KubernetesApi kubernetes = new KubernetesApi();
@@ -43,6 +39,7 @@ class ClusterSizeTest {
 
         assertThat(notes(5)).contains("kubectl -n infra rollout status statefulset/demo-roster");
         assertThat(notes(3)).doesNotContain("rollout status");
+        assertThat(notes(1)).contains("kubectl -n infra delete pvc data-demo-roster-1 data-demo-roster-2");
     }
 
     @Test
@@ -60,59 +57,135 @@ class ClusterSizeTest {
     }
 
     @Test
-    void refusesToAddAMemberWithTheDataOfAnEarlierOne() {
+    void refusesToAddAMemberWithTheDataOfAnEarlierInstallation() {
         rememberCertificates();
         running(3);
-        kubernetes.put("/api/v1/namespaces/infra/persistentvolumeclaims/data-demo-roster-4", """
-                {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-demo-roster-4"}}""");
+        claim(0, "2026-02-01T10:00:00Z");
+        claim(4, "2026-01-01T10:00:00Z");
 
         assertThatThrownBy(() -> Chart.render("replicaCount: 5"))
                 .hasMessageContaining("kubectl -n infra delete pvc data-demo-roster-4");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {RUNS, """
-            "state": {"running": {}}, "lastState": {"terminated": {"exitCode": 143}}""",
-            """
-            "state": {"waiting": {}}, "lastState": {"terminated": {"exitCode": 70, "message": "The disk is damaged"}}"""})
-    void refusesToTakeAwayWhoMayHaveAVote(String status) {
-        running(5);
-        pod(4, false, status);
-        pod(3, false, """
-                "state": {"terminated": {"exitCode": 0}}""");
+    @Test
+    void usesTheVolumeOfARemovedMemberAgain() {
+        rememberCertificates();
+        running(3);
+        claim(0, "2026-01-01T10:00:00Z");
+        claim(3, "2026-01-01T10:00:00Z");
+        claim(4, "2026-02-01T10:00:00Z");
 
-        assertThatThrownBy(() -> Chart.render("replicaCount: 3"))
-                .hasMessageContaining("from 5 to 3 yet: demo-roster-4 still may have a vote")
-                .hasMessageContaining("bin/roster members remove demo-roster-4");
+        assertThat(Chart.render("replicaCount: 5").statefulSet().get("spec.replicas")).isEqualTo(5);
     }
 
     @Test
-    void takesAwayWhoWasRemoved() {
-        running(5);
-        pod(4, false, """
-                "state": {"waiting": {}}, "lastState": {"terminated": {"exitCode": 70,
-                  "message": "This member stops: This member was removed from the cluster. To take part again"}}""");
-        pod(3, false, """
-                "state": {"running": {}}, "lastState": {"terminated": {"exitCode": 0}}""");
+    void aSingleServerWaitsForOthers() {
+        kubernetes.showItself();
 
+        var chart = Chart.render("replicaCount: 1");
+
+        assertThat(chart.environment()).containsEntry("ROSTER_CLUSTER_JOINSBYITSELF", "true")
+                .containsKeys("ROSTER_CLUSTER_TLS_CA", "ROSTER_SECRETS_MASTERKEYFILE");
+        assertThat(chart.only("NetworkPolicy", "demo-roster").text("spec.ingress.1.ports.0.port")).isEqualTo("raft");
+        rememberCertificates();
+        running(1);
         assertThat(Chart.render("replicaCount: 3").statefulSet().get("spec.replicas")).isEqualTo(3);
     }
 
     @Test
-    void refusesToTakeAwayWhoTakesPartAgain() {
-        running(5);
-        pod(4, true, """
-                "state": {"running": {}}, "lastState": {"terminated": {"exitCode": 0}}""");
+    void aSingleServerOfTheFirstChartIsUpgradedBeforeItGrows() {
+        running(1);
+        pod(0, "ROSTER_DATADIR");
 
-        assertThatThrownBy(() -> Chart.render("replicaCount: 3")).hasMessageContaining("demo-roster-3, demo-roster-4");
+        assertThatThrownBy(() -> Chart.render("replicaCount: 3"))
+                .hasMessageContaining("Upgrade with replicaCount=1 first");
+        assertThat(Chart.render("replicaCount: 1").environment()).containsKey("ROSTER_CLUSTER_MEMBERS");
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 3, restore a backup", "3, 1, restore a backup", "0, 3, scale statefulset demo-roster --replicas=3"})
-    void refusesWhatIsNoChangeOfMembers(int before, int after, String cure) {
+    @CsvSource({"5, 3", "3, 1", "7, 1"})
+    void removesMembersBeforeTheirPodsGo(int before, int after) {
         running(before);
 
-        assertThatThrownBy(() -> Chart.render("replicaCount: " + after)).hasMessageContaining(cure);
+        var chart = Chart.render("replicaCount: " + after);
+
+        assertThat(hooksOf(chart)).isEqualTo("pre-upgrade,pre-rollback");
+        var arguments = chart.pod("shrink").texts("spec.containers.0.args");
+        assertThat(arguments).contains("--keep=" + chart.environment().get("ROSTER_CLUSTER_MEMBERS"))
+                .as("silence is no reason to go on").doesNotContain("--if-running=true");
+        assertThat(arguments.get(2)).startsWith("--remove=demo-roster-" + after + "=").contains("demo-roster-6=");
+        assertThat(chart.pod("shrink").text("spec.volumes.1.secret.secretName")).isEqualTo("demo-roster-cluster-tls");
+    }
+
+    @Test
+    void otherUpgradesRunNoJobButCanBeRolledBackTo() {
+        running(3);
+
+        var chart = Chart.render();
+
+        assertThat(hooksOf(chart)).isEqualTo("pre-rollback");
+        assertThat(chart.pod("shrink").texts("spec.containers.0.args")).contains("--if-running=true");
+    }
+
+    @Test
+    void outsideTheClusterTheJobIsThereOnlyIfWanted() {
+        assertThat(Chart.render().matching("Job")).isEmpty();
+
+        var chart = Chart.render("{jobs: {shrinkAlways: true}, tls: {existingSecret: mine}}");
+
+        assertThat(hooksOf(chart)).contains("pre-upgrade");
+        assertThat(chart.pod("shrink").text("spec.serviceAccountName")).as("before the first sync")
+                .isEqualTo("default");
+    }
+
+    @Test
+    void theJobAloneReachesTheMembersPortAndIsNoMember() {
+        running(5);
+        var chart = Chart.render("backup: {enabled: true, existingClaim: a, tokenSecret: b}");
+
+        var admitted = chart.only("NetworkPolicy", "demo-roster").map("spec.ingress.1.from.1.podSelector.matchLabels");
+
+        assertThat(chart.pods())
+                .filteredOn(pod -> pod.map("metadata.labels").entrySet().containsAll(admitted.entrySet()))
+                .containsExactly(chart.pod("shrink"));
+        var members = chart.statefulSet().map("spec.selector.matchLabels");
+        assertThat(chart.pods())
+                .filteredOn(pod -> pod.map("metadata.labels").entrySet().containsAll(members.entrySet()))
+                .containsExactly(chart.pod("roster"));
+    }
+
+    @Test
+    void opensThePolicyOfAnEarlierChartAndMakesNoneWhereThereIsNone() {
+        running(5);
+        assertThat(Chart.render().kinds()).doesNotContain("NetworkPolicy/demo-roster-shrink");
+
+        policy(Chart.render("replicaCount: 5"));
+        assertThat(Chart.render().kinds()).doesNotContain("NetworkPolicy/demo-roster-shrink");
+
+        assertThat(ValueSet.SHRINKING.render().only("NetworkPolicy", "demo-roster-shrink").map("metadata.annotations")
+                .get("helm.sh/hook")).isEqualTo("pre-upgrade");
+    }
+
+    @Test
+    void refusesToUpgradeMembersThatAreStopped() {
+        running(0);
+
+        assertThatThrownBy(Chart::render).hasMessageContaining("scale statefulset demo-roster --replicas=3");
+    }
+
+    private static String hooksOf(Chart chart) {
+        return chart.only("Job", "demo-roster-shrink").map("metadata.annotations").get("helm.sh/hook").toString();
+    }
+
+    private void policy(Chart installed) {
+        kubernetes.put("/apis/networking.k8s.io/v1/namespaces/infra/networkpolicies/demo-roster",
+                JsonMapper.shared().writeValueAsString(installed.only("NetworkPolicy", "demo-roster").content()));
+    }
+
+    private void claim(int ordinal, String made) {
+        kubernetes.put("/api/v1/namespaces/infra/persistentvolumeclaims/data-demo-roster-" + ordinal, """
+                {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"creationTimestamp": "%s"}}"""
+                .formatted(made));
     }
 
     private static String notes(int replicas) {
@@ -131,14 +204,13 @@ class ClusterSizeTest {
         kubernetes.put("/apis/apps/v1/namespaces/infra/statefulsets/demo-roster", """
                 {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "demo-roster"},
                  "spec": {"replicas": %d}}""".formatted(members));
-        IntStream.range(0, members).forEach(ordinal -> pod(ordinal, true, RUNS));
+        IntStream.range(0, members).forEach(ordinal -> pod(ordinal, "ROSTER_DEPLOYMENT_PODUID"));
     }
 
-    private void pod(int ordinal, boolean ready, String status) {
+    private void pod(int ordinal, String variable) {
         kubernetes.put("/api/v1/namespaces/infra/pods/demo-roster-" + ordinal, """
-                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "demo-roster-%d"}, "status": {
-                  "conditions": [{"type": "Ready", "status": "%s"}],
-                  "containerStatuses": [{"name": "roster", %s}]}}"""
-                .formatted(ordinal, ready ? "True" : "False", status));
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "demo-roster-%d"},
+                 "spec": {"containers": [{"env": [{"name": "%s"}]}]},
+                 "status": {"conditions": [{"type": "Ready", "status": "True"}]}}""".formatted(ordinal, variable));
     }
 }

@@ -59,6 +59,12 @@ final class KubernetesApi implements AutoCloseable {
         objects.put(path, json);
     }
 
+    /** Lets the chart see that it is rendered in a cluster, as with {@code helm install} and unlike with Argo CD. */
+    void showItself() {
+        put("/api/v1/namespaces/infra/secrets", """
+                {"apiVersion": "v1", "kind": "SecretList", "metadata": {}, "items": []}""");
+    }
+
     @Override
     public void close() {
         server.stop(0);
@@ -70,6 +76,7 @@ final class KubernetesApi implements AutoCloseable {
             case "/api/v1" -> resources("v1", "secrets", "Secret", "pods", "Pod", "persistentvolumeclaims",
                     "PersistentVolumeClaim");
             case "/apis/apps/v1" -> resources("apps/v1", "statefulsets", "StatefulSet");
+            case "/apis/networking.k8s.io/v1" -> resources("networking.k8s.io/v1", "networkpolicies", "NetworkPolicy");
             default -> objects.get(path);
         };
         var body = found == null ? """

@@ -4,16 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.certmanager.api.model.v1.Certificate;
+import io.fabric8.certmanager.api.model.v1.Issuer;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
+import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.cfg.MapperConfig;
@@ -25,9 +40,13 @@ import tools.jackson.databind.json.JsonMapper;
 @ResourceLock(KubernetesApi.RESOURCE)
 class KubernetesSchemaTest {
 
-    private static final Map<String, Class<?>> TYPES = Map.of("StatefulSet", StatefulSet.class, "Service",
-            Service.class, "Secret", Secret.class, "ServiceAccount", ServiceAccount.class, "NetworkPolicy",
-            NetworkPolicy.class, "PodDisruptionBudget", PodDisruptionBudget.class);
+    /** Those of the present Kubernetes, and of the operators. */
+    private static final Map<String, Class<?>> TYPES = Stream
+            .<Class<?>>of(StatefulSet.class, Service.class, Secret.class,
+                    ServiceAccount.class, NetworkPolicy.class, PodDisruptionBudget.class, ConfigMap.class, Pod.class,
+                    Job.class,
+                    CronJob.class, Certificate.class, Issuer.class, ServiceMonitor.class, PrometheusRule.class)
+            .collect(Collectors.toMap(Class::getSimpleName, Function.identity()));
 
     private static final JsonMapper STRICT = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -41,47 +60,61 @@ class KubernetesSchemaTest {
                 }
             }).build();
 
-    @AutoClose
-    private final KubernetesApi kubernetes = new KubernetesApi();
+    @ParameterizedTest
+    @EnumSource
+    void isValidInTheOldestAndTheNewestKubernetes(ValueSet values) {
+        var chart = values.render();
 
-    @Test
-    void noticesAFieldThatDoesNotExist() {
-        var service = Map.of("kind", "Service", "spec", Map.of("publishNotReadyAdresses", true));
-
-        assertThatThrownBy(() -> STRICT.convertValue(service, Service.class)).isInstanceOf(JacksonException.class)
-                .hasMessageContaining("publishNotReadyAdresses");
-    }
-
-    @Test
-    void knowsEveryFieldByDefault() {
-        assertThatEveryFieldIsKnown(Chart.render());
-    }
-
-    @Test
-    void knowsEveryFieldWhenEverythingIsUsed() {
-        assertThatEveryFieldIsKnown(Chart.render("""
-                imagePullSecrets: [{name: pull}]
-                admin: {passwordSecret: sesame}
-                properties: {logging.level.root: WARN}
-                extraEnv: [{name: A, value: b}]
-                persistence: {storageClass: fast, annotations: {a: b}}
-                service: {type: LoadBalancer, annotations: {a: b}}
-                networkPolicy: {clients: [{namespaceSelector: {}}]}
-                serviceAccount: {annotations: {a: b}}
-                podAnnotations: {a: b}
-                podLabels: {a: b}
-                priorityClassName: important
-                nodeSelector: {a: b}
-                tolerations: [{key: a, operator: Exists}]
-                affinity: {nodeAffinity: {}}
-                """));
-    }
-
-    private static void assertThatEveryFieldIsKnown(Chart chart) {
-        assertThat(chart.manifests()).isNotEmpty().allSatisfy(manifest -> {
+        assertThat(chart.kinds()).contains("Pod/" + chart.statefulSet().name() + "-test").doesNotHaveDuplicates();
+        assertThat(chart.manifests()).allSatisfy(manifest -> {
+            var name = manifest.kind() + " " + manifest.name();
+            if (KubernetesVersion.isBuiltIn(manifest)) {
+                assertThat(KubernetesVersion.values())
+                        .allSatisfy(version -> assertThat(version.violations(manifest)).as(name).isEmpty());
+            }
             assertThat(TYPES).containsKey(manifest.kind());
-            assertThatCode(() -> STRICT.convertValue(manifest.content(), TYPES.get(manifest.kind())))
-                    .as("%s %s", manifest.kind(), manifest.name()).doesNotThrowAnyException();
+            assertThatCode(() -> STRICT.convertValue(manifest.content(), TYPES.get(manifest.kind()))).as(name)
+                    .doesNotThrowAnyException();
         });
+        assertThat(chart.pods()).allSatisfy(RestrictedStandard::check);
+    }
+
+    @Test
+    void theChartAsksForTheOldest() throws IOException {
+        assertThat(Files.readString(Chart.FOLDER.resolve("Chart.yaml")))
+                .contains("kubeVersion: \">=" + KubernetesVersion.OLDEST.number + ".0-0\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {publishNotReadyAdresses: true}   | publishNotReadyAdresses
+            {ports: [{port: '80'}]}           | /spec/ports/0/port
+            {ports: [{name: http}]}           | port
+            """)
+    void noticesUnknownFieldsOtherTypesAndWhatIsMissing(String spec, String named) {
+        assertThat(KubernetesVersion.values())
+                .allSatisfy(version -> assertThat(version.violations(service(spec))).singleElement().asString()
+                        .contains(named));
+    }
+
+    @Test
+    void noticesAFieldThatTheOldestLacks() {
+        var service = service("{trafficDistribution: PreferClose}");
+
+        assertThat(KubernetesVersion.OLDEST.violations(service)).hasSize(1);
+        assertThat(KubernetesVersion.NEWEST.violations(service)).isEmpty();
+    }
+
+    @Test
+    void noticesAFieldThatAnOperatorLacks() {
+        var certificate = Map.of("kind", "Certificate", "spec", Map.of("secretNmae", "a"));
+
+        assertThatThrownBy(() -> STRICT.convertValue(certificate, Certificate.class))
+                .isInstanceOf(JacksonException.class)
+                .hasMessageContaining("secretNmae");
+    }
+
+    private static Manifest service(String spec) {
+        return Chart.parse("{apiVersion: v1, kind: Service, spec: " + spec + "}").getFirst();
     }
 }

@@ -42,7 +42,7 @@ record Manifest(Map<?, ?> content) {
     Object get(String path) {
         var found = find(path);
         if (found == null) {
-            throw new AssertionError("nothing at " + path + " of " + kind() + " " + name());
+            throw new AssertionError("nothing at " + path + " of " + find("kind") + " " + find("metadata.name"));
         }
         return found;
     }
@@ -53,6 +53,16 @@ record Manifest(Map<?, ?> content) {
 
     Map<?, ?> map(String path) {
         return (Map<?, ?>) get(path);
+    }
+
+    /** Returns the objects of a list that may be left out. */
+    List<Manifest> itemsIfAny(String path) {
+        return find(path) == null ? List.of() : items(path);
+    }
+
+    /** Returns the strings of a list that may be left out. */
+    List<String> texts(String path) {
+        return find(path) instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
     }
 
     /** Returns the objects of a list, each readable by path. */

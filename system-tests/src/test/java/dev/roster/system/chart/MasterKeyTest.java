@@ -83,7 +83,8 @@ class MasterKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"replicaCount: 1", "properties: {roster.secrets.master-key-file: /keys/mine}",
-            "extraEnv: [{name: ROSTER_SECRETS_MASTERKEY, value: mine}]", "tls: {existingSecret: not-seen-from-here}"})
+            "extraEnv: [{name: ROSTER_SECRETS_MASTERKEY, value: mine}]", "tls: {existingSecret: not-seen-from-here}",
+            "secretProperties: {roster.secrets.master-key: {name: mine, key: key}}", "certManager: {members: true}"})
     void leavesTheKeyToOthers(String values) {
         var chart = Chart.render(values);
 

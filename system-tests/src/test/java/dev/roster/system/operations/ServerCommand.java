@@ -47,7 +47,7 @@ public record ServerCommand(int exitCode, String output) {
     }
 
     /** Returns the executable jar, found by its manifest: how the class path is given differs between runners. */
-    static String jar() throws IOException {
+    public static String jar() throws IOException {
         for (URL manifest : Collections
                 .list(ServerCommand.class.getClassLoader().getResources("META-INF/MANIFEST.MF"))) {
             if (manifest.openConnection() instanceof JarURLConnection connection

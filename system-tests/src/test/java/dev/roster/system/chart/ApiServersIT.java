@@ -1,0 +1,124 @@
+package dev.roster.system.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The API servers of the oldest and the newest Kubernetes take every object of every set of values, with all their own rules and the
+ * admission of pods. Objects of operators are among them if the folder {@code crds} beside the programs has their definitions.
+ */
+@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
+@ResourceLock(KubernetesApi.RESOURCE)
+class ApiServersIT {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void takesAllThatTheChartMakes(KubernetesVersion version) throws IOException {
+        try (var kubernetes = new ControlPlane(version, directory)) {
+            compareSchemas(kubernetes, version);
+            boolean operators = defineObjectsOfOperators(kubernetes);
+            kubernetes.require("POST", "/apis/scheduling.k8s.io/v1/priorityclasses", """
+                    {"metadata": {"name": "important"}, "value": 1}""");
+            int objects = 0;
+            int pods = 0;
+            for (ValueSet values : ValueSet.values()) {
+                Chart chart = values.render();
+                for (Manifest template : chart.pods()) {
+                    kubernetes.call("POST", "/api/v1/namespaces/infra/serviceaccounts", JSON.writeValueAsString(
+                            Map.of("metadata", Map.of("name", template.text("spec.serviceAccountName")))));
+                    assertTaken(kubernetes, values, podOf(template, Map.of()));
+                    pods++;
+                }
+                for (Manifest manifest : chart.manifests()) {
+                    if (operators || KubernetesVersion.isBuiltIn(manifest)) {
+                        assertTaken(kubernetes, values, manifest);
+                        objects++;
+                    }
+                }
+            }
+            Manifest member = ValueSet.DEFAULTS.render().pod("roster");
+            assertThat(tryOut(kubernetes, podOf(member, Map.of("hostPID", true))).body())
+                    .contains("violates PodSecurity");
+            assertThat(tryOut(kubernetes, podOf(member, Map.of("hostPid", false))).body()).contains("unknown field");
+            System.out.printf("Kubernetes %s takes %d objects (of operators too: %s) and admits %d pods%n",
+                    kubernetes.require("GET", "/version", "").text("gitVersion"), objects, operators, pods);
+        }
+    }
+
+    private static void compareSchemas(ControlPlane kubernetes, KubernetesVersion version) throws IOException {
+        String published = KubernetesVersion.schemasOf(JSON.readTree(kubernetes.call("GET", "/openapi/v2", "").body()));
+        if (Boolean.getBoolean("roster.chart.write")) {
+            Files.writeString(version.schemaFile(), published);
+        }
+        assertThat(Files.readString(version.schemaFile())).as("-Droster.chart.write=true updates it")
+                .isEqualTo(published);
+    }
+
+    private static boolean defineObjectsOfOperators(ControlPlane kubernetes) throws IOException {
+        Path folder = ControlPlane.tools().resolve("crds");
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                for (Manifest definition : Chart.parse(Files.readString(file))) {
+                    kubernetes.require("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                            JSON.writeValueAsString(definition.content()));
+                    String list = "/apis/" + definition.text("spec.group") + "/v1/"
+                            + definition.text("spec.names.plural");
+                    await().until(() -> kubernetes.call("GET", list, "").statusCode() == 200);
+                }
+            }
+        }
+        return true;
+    }
+
+    private static void assertTaken(ControlPlane kubernetes, ValueSet values, Manifest manifest) {
+        HttpResponse<String> answer = tryOut(kubernetes, manifest);
+        // Service accounts are there by now; that is found after they have been validated.
+        assertThat(answer.statusCode()).as("%s: %s", values, answer.body())
+                .isEqualTo(manifest.kind().equals("ServiceAccount") ? 409 : 201);
+        assertThat(answer.headers().allValues("Warning")).as("%s: %s %s", values, manifest.kind(), manifest.name())
+                .isEmpty();
+    }
+
+    private static HttpResponse<String> tryOut(ControlPlane kubernetes, Manifest manifest) {
+        String api = manifest.text("apiVersion");
+        String plural = manifest.kind().toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
+        return kubernetes.call("POST", (api.equals("v1") ? "/api/" : "/apis/") + api + "/namespaces/infra/" + plural
+                + "?dryRun=All&fieldValidation=Strict", JSON.writeValueAsString(manifest.content()));
+    }
+
+    /** As a controller makes it: a member has the volume of its claim. */
+    private static Manifest podOf(Manifest template, Map<String, Object> changes) {
+        Map<Object, Object> spec = new HashMap<>(template.map("spec"));
+        List<Object> volumes = new ArrayList<>((List<?>) template.get("spec.volumes"));
+        volumes.add(Map.of("name", "data", "persistentVolumeClaim", Map.of("claimName", "data")));
+        spec.put("volumes", volumes);
+        spec.putAll(changes);
+        return new Manifest(Map.of("apiVersion", "v1", "kind", "Pod", "spec", spec, "metadata",
+                Map.of("name", "tried", "labels", template.map("metadata.labels"))));
+    }
+}

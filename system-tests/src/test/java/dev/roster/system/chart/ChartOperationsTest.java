@@ -1,0 +1,83 @@
+package dev.roster.system.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** What the chart gives to Prometheus and Grafana, and its backups. {@link ChartCommandsIT} runs the commands. */
+@ResourceLock(KubernetesApi.RESOURCE)
+class ChartOperationsTest {
+
+    @Test
+    void everyMemberIsScrapedOnceAsTheJobOfTheRules() {
+        var chart = ValueSet.OBSERVED.render();
+        var monitor = chart.only("ServiceMonitor", "demo-roster");
+
+        assertThat(chart.matching("Service")).filteredOn(service -> service.map("metadata.labels").entrySet()
+                .containsAll(monitor.map("spec.selector.matchLabels").entrySet())).singleElement()
+                .satisfies(service -> assertThat(service.get("spec.publishNotReadyAddresses")).isEqualTo(true));
+        assertThat(monitor.map("spec.endpoints.0.relabelings.0"))
+                .isEqualTo(Map.of("action", "replace", "targetLabel", "job", "replacement", "roster"));
+        assertThat(monitor.map("spec.endpoints.0.authorization.credentials"))
+                .isEqualTo(Map.of("name", "prometheus", "key", "token"));
+        assertThat(monitor.text("metadata.labels.release")).isEqualTo("kps");
+        assertThat(chart.environment()).containsEntry("ROSTER_TRACING_ENDPOINT", "http://collector.observability:4318");
+    }
+
+    @Test
+    void prometheusVerifiesTheCertificate() {
+        var endpoint = ValueSet.CERT_MANAGER_WITH_AN_ISSUER.render().only("ServiceMonitor", "demo-roster")
+                .items("spec.endpoints").getFirst();
+
+        assertThat(endpoint.text("scheme")).isEqualTo("https");
+        assertThat(endpoint.map("tlsConfig")).isEqualTo(Map.of("serverName", "roster.example.org", "ca",
+                Map.of("secret", Map.of("name", "demo-roster-clients-tls", "key", "tls.crt"))));
+        assertThat(endpoint.text("basicAuth.password.name")).isEqualTo("prometheus");
+    }
+
+    @Test
+    void rulesAndDashboardAreTheFilesAsTheyStand() throws IOException {
+        var chart = ValueSet.OBSERVED.render();
+        var dashboard = chart.only("ConfigMap", "demo-roster-dashboard");
+
+        assertThat(chart.only("PrometheusRule", "demo-roster").map("spec"))
+                .isEqualTo(Chart.parse(Files.readString(Chart.FOLDER.resolve("monitoring/rules.yaml"))).getFirst()
+                        .content());
+        assertThat(dashboard.map("data").get("roster.json"))
+                .isEqualTo(Files.readString(Chart.FOLDER.resolve("monitoring/dashboard.json")));
+        assertThat(dashboard.text("metadata.labels.grafana_dashboard")).isEqualTo("1");
+    }
+
+    @Test
+    void backupsReachServiceAndStorageWithoutSecretsInTheirArguments() {
+        var chart = ValueSet.BACKUPS_TO_S3.render();
+        var pod = chart.pod("backup");
+
+        assertThat(pod.texts("spec.containers.0.args")).containsExactly("backups", "take", "--to=s3://backups/roster",
+                "--keep=48", "--url=https://demo-roster.infra.svc:7400", "--token-file=/etc/roster/credentials/token",
+                "--ca-file=/etc/roster/trust/ca.crt", "--s3-endpoint=https://s3.example.org", "--s3-region=eu-1",
+                "--s3-ca-file=/etc/roster/s3-trust/ca.crt");
+        assertThat(pod.items("spec.containers.0.env")).extracting(variable -> variable.text("name") + " "
+                + variable.text("valueFrom.secretKeyRef.name"))
+                .containsExactly("AWS_ACCESS_KEY_ID s3", "AWS_SECRET_ACCESS_KEY s3");
+        assertThat(pod.items("spec.volumes.2.secret.items")).as("not the server's key")
+                .extracting(item -> item.text("key"))
+                .containsExactly("ca.crt");
+        var admitted = chart.only("NetworkPolicy", "demo-roster").map("spec.ingress.0.from.2.podSelector.matchLabels");
+        assertThat(pod.map("metadata.labels").entrySet().containsAll(admitted.entrySet())).isTrue();
+    }
+
+    @Test
+    void givenSecretsAreTheOnlyOnes() {
+        var chart = ValueSet.EXISTING_SECRETS.render();
+
+        assertThat(chart.matching("Secret")).isEmpty();
+        assertThat(chart.container().items("volumeMounts")).extracting(mount -> mount.text("mountPath"))
+                .contains("/etc/roster/files/git.example.org");
+        assertThat(chart.pod("test").texts("spec.containers.0.args")).contains("--url=https://roster.example.org:7400");
+    }
+}

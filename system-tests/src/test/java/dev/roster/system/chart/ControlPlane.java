@@ -1,0 +1,164 @@
+package dev.roster.system.chart;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.system.Tools;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A real API server of Kubernetes with its etcd, on loopback, whose namespace {@code infra} admits only pods of the standard 'restricted'.
+ * The programs are in the folder that {@value #TOOLS} names (docs/operating/tools.md).
+ */
+final class ControlPlane implements AutoCloseable {
+
+    static final String TOOLS = "roster.chart.tools";
+
+    private final List<Process> processes = new ArrayList<>();
+    private final String token = UUID.randomUUID().toString();
+    private final Path directory;
+    private final Path programs;
+    private final String url = "https://127.0.0.1:" + freePort();
+    private final HttpClient client;
+
+    ControlPlane(KubernetesVersion version, Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory).toAbsolutePath();
+        this.programs = tools().resolve(version.number).resolve("bin");
+        try {
+            startApiServer();
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(file("apiserver.key")));
+            client = HttpClient.newBuilder().sslContext(SslBundle.of(new PemSslStoreBundle(null,
+                    PemSslStoreDetails.forCertificate(Files.readString(file("apiserver.crt"))))).createSslContext())
+                    .build();
+            await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
+                    .until(() -> call("GET", "/readyz", "").statusCode() == 200);
+            require("POST", "/api/v1/namespaces", """
+                    {"metadata": {"name": "infra", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}""");
+        } catch (IOException | RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    static Path tools() {
+        return Path.of(System.getProperty(TOOLS));
+    }
+
+    private void startApiServer() throws IOException {
+        String etcd = "http://127.0.0.1:" + freePort();
+        start(Tools.require("etcd"), "--data-dir=" + file("etcd"), "--listen-client-urls=" + etcd,
+                "--advertise-client-urls=" + etcd, "--listen-peer-urls=http://127.0.0.1:" + freePort());
+        Files.writeString(file("tokens"), token + ",test,test,system:masters\n");
+        Files.writeString(file("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                current-context: test
+                clusters: [{name: test, cluster: {server: "%s", certificate-authority: "%s"}}]
+                users: [{name: test, user: {token: "%s"}}]
+                contexts: [{name: test, context: {cluster: test, user: test, namespace: infra}}]
+                """.formatted(url, file("apiserver.crt"), token));
+        // It makes a key for TLS before it reads the one for service accounts, whose tokens nobody uses here.
+        start(programs.resolve("kube-apiserver"), "--etcd-servers=" + etcd, "--cert-dir=" + directory,
+                "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
+                "--secure-port=" + URI.create(url).getPort(), "--token-auth-file=" + file("tokens"),
+                "--authorization-mode=RBAC", "--service-cluster-ip-range=10.0.0.0/24",
+                "--service-account-issuer=" + url, "--service-account-key-file=" + file("apiserver.key"),
+                "--service-account-signing-key-file=" + file("apiserver.key"));
+    }
+
+    /** Starts those that make pods of StatefulSets and jobs. */
+    void startControllers() throws IOException {
+        start(programs.resolve("kube-controller-manager"), "--kubeconfig=" + file("kubeconfig"), "--secure-port=0",
+                "--leader-elect=false", "--controllers=statefulset,job,garbagecollector,serviceaccount");
+    }
+
+    private void start(Path program, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(arguments));
+        processes.add(new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(file(program.getFileName() + ".log").toFile()).start());
+    }
+
+    /**
+     * Runs Helm against this cluster.
+     *
+     * @return what it said
+     * @throws IllegalStateException with that, if it fails
+     */
+    String helm(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of(tools().resolve("helm/bin/helm").toString(), "--kubeconfig=" + file("kubeconfig")));
+        command.addAll(List.of(arguments));
+        Process helm = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file("helm.log").toFile())
+                .start();
+        processes.add(helm);
+        int code = helm.waitFor();
+        String said = Files.readString(file("helm.log"));
+        if (code != 0) {
+            throw new IllegalStateException("helm " + String.join(" ", arguments) + ": " + said);
+        }
+        return said;
+    }
+
+    HttpResponse<String> call(String method, String path, String json) {
+        try {
+            return client.send(HttpRequest.newBuilder(URI.create(url + path)).header("Authorization", "Bearer " + token)
+                    .header("Accept", "application/json")
+                    .header("Content-Type",
+                            method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+                    .timeout(Duration.ofMinutes(1))
+                    .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json)).build(),
+                    BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Makes a request that has to succeed. */
+    Manifest require(String method, String path, String json) {
+        HttpResponse<String> response = call(method, path, json);
+        if (response.statusCode() / 100 != 2) {
+            throw new AssertionError(method + " " + path + ": " + response.body());
+        }
+        return new Manifest(JsonMapper.shared().readValue(response.body(), Map.class));
+    }
+
+    private Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    private static int freePort() {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        processes.reversed().forEach(process -> process.destroyForcibly().onExit().join());
+    }
+}

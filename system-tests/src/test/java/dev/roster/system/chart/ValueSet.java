@@ -1,0 +1,85 @@
+package dev.roster.system.chart;
+
+/** Twelve sets of values, which together use all that the chart has. */
+enum ValueSet {
+    DEFAULTS(0, ""),
+
+    /** Every value of d517db3, and none that came later: {@code helm upgrade --reuse-values} brings no new defaults. */
+    OF_THE_FIRST_CHART(0, """
+            {secrets: null, protocols: null, secretProperties: null, secretFiles: null, logFormat: null, tracing: null,
+             certManager: null, serviceMonitor: null, prometheusRule: null, dashboard: null, backup: null, jobs: null,
+             upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
+             service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, type: NodePort, port: 80, annotations: {a: b}},
+             replicaCount: 5, image: {repository: example.org/roster, tag: "1", pullPolicy: Always},
+             imagePullSecrets: [{name: pull}], nameOverride: registry, properties: {logging.level.root: WARN},
+             extraEnv: [{name: A, value: b}], admin: {passwordSecret: sesame}, tls: {validityDays: 90},
+             persistence: {size: 20Gi, storageClass: fast, annotations: {a: b}}, serviceAccount: {annotations: {a: b}},
+             networkPolicy: {clients: [{namespaceSelector: {}}]}, podAnnotations: {a: b}, podLabels: {a: b},
+             terminationGracePeriodSeconds: 90, priorityClassName: important, nodeSelector: {a: b},
+             tolerations: [{key: a, operator: Exists}], affinity: {nodeAffinity: {}}}"""),
+
+    SINGLE_SERVER(0, "replicaCount: 1"),
+
+    LEAST(0, """
+            {replicaCount: 1, networkPolicy: {enabled: false}, podDisruptionBudget: {enabled: false},
+             serviceAccount: {create: false}, topologySpread: []}"""),
+
+    SEVEN_WITH_ALL_PROTOCOLS(0, """
+            {replicaCount: 7, service: {type: LoadBalancer}, probes: {serviceLeadsTo: readers},
+             protocols: {etcd: 2379, eureka: 8761, config: 8888, consul: 8500, dns: 8600, nacos: 8848, zookeeper: 2181, apollo: 8080},
+             topologySpread: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}"""),
+
+    SHRINKING(5,
+            "{replicaCount: 3, jobs: {podLabels: {a: b}, podAnnotations: {a: b}, resources: {limits: {memory: 1Gi}}}}"),
+
+    EXISTING_SECRETS(0,
+            """
+            {tls: {existingSecret: members}, secrets: {masterKeySecret: key}, admin: {passwordSecret: sesame},
+             service: {tlsSecret: web, tlsHost: roster.example.org, tlsTrustKey: ca.crt}, jobs: {shrinkAlways: true},
+             secretProperties: {roster.security.ldap.reader-password: {name: ldap, key: password}}, secretFiles: [git.example.org]}"""),
+
+    CERT_MANAGER(0, "certManager: {members: true, clients: true}"),
+
+    CERT_MANAGER_WITH_AN_ISSUER(0, """
+            {certManager: {clients: true, issuerRef: {name: company, kind: ClusterIssuer}, dnsNames: [roster.example.org]},
+             service: {tlsHost: roster.example.org}, serviceMonitor: {enabled: true, userSecret: prometheus}}"""),
+
+    OBSERVED(0, """
+            {serviceMonitor: {enabled: true, tokenSecret: prometheus, interval: 15s, labels: {release: kps}},
+             prometheusRule: {enabled: true, labels: {release: kps}}, dashboard: {enabled: true, annotations: {grafana_folder: Infra}},
+             logFormat: json, tracing: {endpoint: "http://collector.observability:4318"}}"""),
+
+    BACKUPS_TO_A_VOLUME(0, """
+            {fullnameOverride: a-name-of-forty-eight-characters-and-then-some-more-of-them,
+             backup: {enabled: true, existingClaim: backups, userSecret: backup}}"""),
+
+    BACKUPS_TO_S3(0, """
+            {certManager: {clients: true}, networkPolicy: {clients: [{podSelector: {matchLabels: {app: shop}}}]},
+             backup: {enabled: true, schedule: "@hourly", keep: 48, tokenSecret: backup, s3Url: "s3://backups/roster",
+                      s3Endpoint: "https://s3.example.org", s3Region: eu-1, s3Secret: s3, s3CaSecret: s3-ca}}""");
+
+    private final int running;
+    private final String values;
+
+    /** @param running members before, 0 for an installation */
+    ValueSet(int running, String values) {
+        this.running = running;
+        this.values = values;
+    }
+
+    /** Renders the chart as Helm does in a cluster. */
+    Chart render() {
+        try (var kubernetes = new KubernetesApi()) {
+            kubernetes.showItself();
+            if (running > 0) {
+                kubernetes.put("/apis/apps/v1/namespaces/infra/statefulsets/demo-roster", """
+                        {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "demo-roster"},
+                         "spec": {"replicas": %d}}""".formatted(running));
+                kubernetes.put("/apis/networking.k8s.io/v1/namespaces/infra/networkpolicies/demo-roster",
+                        """
+                        {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "demo-roster"}, "spec": {}}""");
+            }
+            return Chart.render(values);
+        }
+    }
+}
