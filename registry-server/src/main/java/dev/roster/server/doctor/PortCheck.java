@@ -74,7 +74,8 @@ final class PortCheck {
         Stream.concat(Stream.of(settings.web()), settings.management().stream()).forEach(web -> ports
                 .add(new Port(web.prefix() + ".port", web.prefix() + ".address", web.address(), web.port(), false)));
         RosterProperties.Cluster cluster = settings.roster().cluster();
-        if (!cluster.isStandalone()) {
+        // Nor does the only member of a list listen.
+        if (!cluster.isStandalone() && cluster.members().size() != 1) {
             // A list says on which port each one listens.
             Optional<MemberAddress> listed = cluster.members().stream()
                     .filter(member -> member.id().equals(cluster.member())).findFirst();

@@ -82,7 +82,8 @@ final class SettingsCheck {
                     .filter(Matcher::find).map(file -> file.group(1)).distinct().toList();
             findings.accept(Finding.good(CHECK, "read from " + (files.isEmpty() ? "no file" : String.join(", ", files))
                     + ", the environment and the arguments", EXPECTED));
-        } catch (StartRefusedException | BindException e) {
+        } catch (RuntimeException e) {
+            // Whatever it throws ends a start.
             findings.accept(refusal(e));
         }
         unknownNames().forEach(name -> findings.accept(Finding.warning(CHECK, name + " is set, and has no effect",

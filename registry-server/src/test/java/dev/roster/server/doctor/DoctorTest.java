@@ -215,6 +215,14 @@ class DoctorTest {
     }
 
     @Test
+    void wantsAPortForOtherMembersOnlyIfThereAreSome() throws IOException {
+        String alone = "--roster.cluster.members=member-1=127.0.0.1:" + freePort();
+
+        assertThat(said("port", alone)).isEmpty();
+        assertThat(said("port", alone + ",b=127.0.0.1:" + freePort())).contains("(roster.cluster.members) is free");
+    }
+
+    @Test
     void callsTheMembersOfTheList() throws IOException {
         try (ServerSocket b = new ServerSocket(0, 1, LOOPBACK)) {
             assertThat(said("peer", "--roster.cluster.members=member-1=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d"
