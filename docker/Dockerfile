@@ -2,21 +2,32 @@
 #
 #   docker build -f docker/Dockerfile -t roster:0.1.0 .
 #
-# BASE may be any image with a Java 25 run time on its PATH; docker/build-local-base makes one without a registry. No step
-# needs a shell in it. docker/README.md says how to run the image and why it is as it is. The digest is that of the index for all
-# platforms; docker/compose.yaml has the same.
-ARG BASE=eclipse-temurin:25.0.5.1_2-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa
+# It stands on 'minimal': a Java run time made of JDK, and the libraries that this needs. BASE may instead be any image with a Java 25
+# run time on its PATH; docker/build-local-base makes one without a registry. No step needs a shell in it. docker/README.md says how to
+# run the image and why it is as it is.
+ARG JDK=eclipse-temurin:25.0.5.1_2-jdk-noble@sha256:c7eef3dfeb81468533ea48c67bddaa8c7ca916454259e4d0d734d12bcff8e125
+ARG BASE=minimal
 
-# 1. Apart by how often they change: libraries seldom, our classes always.
+# 1. The run time, on nothing.
+FROM ${JDK} AS runtime
+COPY packaging/modules packaging/make-runtime packaging/make-image-root /build/
+RUN sh /build/make-image-root "$JAVA_HOME" /image
+
+FROM scratch AS minimal
+COPY --from=runtime /image/ /
+ENV JAVA_HOME=/opt/java \
+    PATH=/opt/java/bin \
+    LANG=C.UTF-8
+
+# 2. Apart by how often they change: libraries seldom, our classes always.
 FROM ${BASE} AS layers
+COPY registry-server/target/registry-server-*-exec.jar /build/roster.jar
 WORKDIR /build/data
-WORKDIR /build
-COPY registry-server/target/registry-server-*-exec.jar roster.jar
-RUN ["java", "-Djarmode=tools", "-jar", "roster.jar", "extract", "--layers", "--destination", "layers"]
+RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layers", "--destination", "/build/layers"]
 
-# 2. The image, but for the cache.
-FROM ${BASE} AS server
-COPY registry-server/jvm.options /opt/roster/
+# 3. The image, but for the cache: '--target small' ends here.
+FROM ${BASE} AS small
+COPY registry-server/jvm.options LICENSE NOTICE /opt/roster/
 COPY --from=layers /build/layers/dependencies/ /opt/roster/
 COPY --from=layers /build/layers/snapshot-dependencies/ /opt/roster/
 COPY --from=layers /build/layers/application/ /opt/roster/
@@ -27,12 +38,13 @@ ENV SERVER_ADDRESS=0.0.0.0 \
 EXPOSE 7400 7401
 VOLUME /var/lib/roster
 USER 7400:7400
+ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]
 
-# 3. One start, up to where it would listen, to remember loaded and linked classes: later ones take half the time.
-FROM server AS training
+# 4. One start, up to where it would listen, to remember loaded and linked classes: later ones take half the time.
+FROM small AS training
 RUN ["java", "@/opt/roster/jvm.options", "-XX:AOTCacheOutput=/tmp/start-up.aot", "-Dspring.context.exit=onRefresh", "-jar", "/opt/roster/roster.jar", "--roster.data-dir=/tmp/data"]
 
-# 4. Both together.
-FROM server
+# 5. Both together.
+FROM small
 COPY --from=training /tmp/start-up.aot /opt/roster/
 ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:AOTCache=/opt/roster/start-up.aot", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]

@@ -16,7 +16,7 @@ x-member: &member
     context: ..
     dockerfile: docker/Dockerfile
     args:
-      BASE: ${ROSTER_BASE:-eclipse-temurin:25.0.5.1_2-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa}
+      BASE: ${ROSTER_BASE:-minimal}
   read_only: true
   tmpfs:
     - /tmp

@@ -7,14 +7,16 @@ import java.nio.file.Files;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The image that ours stands on is the same for everybody who builds it. */
+/** The image that ours is made of is the same for everybody who builds it. */
 class BaseImageTest {
 
     @Test
     void isNamedByItsDigestEverywhere() throws IOException {
         var base = found("Dockerfile", "(?m)^ARG BASE=(\\S+)$");
 
-        assertThat(base).matches("eclipse-temurin:25\\.[^@]+-jre@sha256:[0-9a-f]{64}");
+        assertThat(found("Dockerfile", "(?m)^ARG JDK=(\\S+)$"))
+                .matches("eclipse-temurin:25\\.[^@]+-jdk[^@]*@sha256:[0-9a-f]{64}");
+        assertThat(found("Dockerfile", "(?m)^FROM scratch AS (\\S+)$")).isEqualTo(base);
         assertThat(found("compose.yaml", "BASE: \\$\\{ROSTER_BASE:-([^}]+)}")).isEqualTo(base);
     }
 

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The image as an operator runs it: without root, on a read-only file system, without any capability. Needs a Docker engine
- * but no registry: if the usual base image is not there, one is made from this machine.
+ * but no registry: if the image of the JDK is not there, a base is made from this machine.
  */
 class ContainerImageIT {
 
     private static final String IMAGE = "roster:image-test";
-    private static final String USUAL_BASE = "eclipse-temurin:25-jre";
+    private static final String USUAL_JDK = "eclipse-temurin:25-jdk";
     private static final String LOCAL_BASE = "roster-base:local";
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
@@ -50,12 +50,14 @@ class ContainerImageIT {
                     """);
         }
         assumeTrue(Docker.answers(), "no Docker engine answers here");
-        var base = Docker.run("images", "--quiet", USUAL_BASE).isEmpty() ? LOCAL_BASE : USUAL_BASE;
-        if (base.equals(LOCAL_BASE)) {
+        var local = Docker.run("images", "--quiet", USUAL_JDK).isEmpty();
+        if (local) {
             Docker.command(List.of("docker/build-local-base", LOCAL_BASE));
         }
-        Docker.run("build", "--quiet", "--file", "docker/Dockerfile", "--build-arg", "BASE=" + base, "--tag", IMAGE,
-                ".");
+        // The old builder would also run the stages that the image does not need, and fetch the JDK for them.
+        Docker.command(List.of("env", "DOCKER_BUILDKIT=1", "docker", "build", "--quiet", "--file", "docker/Dockerfile",
+                "--build-arg",
+                local ? "BASE=" + LOCAL_BASE : "JDK=" + USUAL_JDK, "--tag", IMAGE, "."));
     }
 
     @BeforeEach
