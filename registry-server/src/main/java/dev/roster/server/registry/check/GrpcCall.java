@@ -3,7 +3,6 @@ package dev.roster.server.registry.check;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.check.Prober.Result;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -4,7 +4,6 @@ import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckRequest;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.check.Prober.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

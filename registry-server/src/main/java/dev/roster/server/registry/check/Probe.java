@@ -4,7 +4,6 @@ import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
 import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.check.Prober.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Makes checks that need a connection. The name of the host is looked up once, and the connection made to the very address that
  * was judged: a name server that answers otherwise the next time gains nothing. Waits; may be used by any thread.
  */
-final class Probe implements Prober.Caller {
+public final class Probe implements Prober.Caller {
     private static final Logger log = LoggerFactory.getLogger(Probe.class);
 
     private final CallPolicy policy;
@@ -32,11 +31,12 @@ final class Probe implements Prober.Caller {
     private final GrpcCall grpc = new GrpcCall();
 
     /** Looks up names; {@link InetAddress#getAllByName} does. */
-    interface Resolver {
+    public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    Probe(CallPolicy policy, Resolver resolver, LongSupplier nanoTime) {
+    /** Makes it, to be closed by whoever has. */
+    public Probe(CallPolicy policy, Resolver resolver, LongSupplier nanoTime) {
         this.policy = policy;
         this.resolver = resolver;
         this.nanoTime = nanoTime;

@@ -65,20 +65,6 @@ final class Prober {
         }
     }
 
-    /**
-     * What came of a call.
-     *
-     * @param status how the instance is
-     * @param output what to tell people
-     */
-    record Result(CheckStatus status, String output) {
-
-        /** Makes a result of a call that has failed. */
-        static Result critical(String output) {
-            return new Result(CheckStatus.CRITICAL, output);
-        }
-    }
-
     private record Subject(InstanceKey instance, Check check) {}
 
     /** The results of one check so far. */

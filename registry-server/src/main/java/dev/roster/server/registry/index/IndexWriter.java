@@ -97,13 +97,13 @@ final class IndexWriter {
                 .map(known -> new InstanceEvent(known.key(), known)).orElse(event);
     }
 
-    private void define(long revision, ServiceEvent event) {
+    void define(long revision, ServiceEvent event) {
         DefinedService defined = event.defined();
         IndexedService before = service(event.key());
         put(before, before.defined(defined == null ? null : defined.definition(), revision));
     }
 
-    private Optional<RecentChange> replace(long revision, InstanceEvent event) {
+    Optional<RecentChange> replace(long revision, InstanceEvent event) {
         RegisteredInstance instance = event.instance();
         // The event has a copy of the key, which is not worth keeping.
         InstanceKey key = instance == null ? event.key() : instance.key();
@@ -121,7 +121,7 @@ final class IndexWriter {
                 : Optional.of(new RecentChange(revision, old == null ? Kind.ADDED : Kind.MODIFIED, instance));
     }
 
-    private IndexedService service(ServiceKey key) {
+    IndexedService service(ServiceKey key) {
         return Objects.requireNonNullElseGet(services.get(IndexState.order(key)), () -> IndexedService.absent(key));
     }
 

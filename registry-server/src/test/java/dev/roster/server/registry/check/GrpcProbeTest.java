@@ -6,7 +6,6 @@ import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
 import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.check.Prober.Result;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;

@@ -74,7 +74,7 @@ class ProbeTest {
     void judgesByTheStatusOfTheAnswer(String line, CheckStatus expected) {
         CompletableFuture<String> request = answer(line + "\r\nContent-Length: 0\r\n\r\n");
 
-        Prober.Result result = probe.call(endpoint("127.0.0.1"),
+        Result result = probe.call(endpoint("127.0.0.1"),
                 new CheckMethod.Http("/health?x=1", null, null, PATIENT));
 
         assertThat(result.status()).as(result.output()).isEqualTo(expected);
@@ -95,7 +95,7 @@ class ProbeTest {
         answer(before + before + "HTTP/1.1 " + line + "\r\n\r\n");
 
         assertThat(probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT)))
-                .isEqualTo(new Prober.Result(expected, output));
+                .isEqualTo(new Result(expected, output));
     }
 
     @Test
@@ -111,7 +111,7 @@ class ProbeTest {
                     .noneMatch(line -> line.startsWith("Host"));
             socket.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         }
-        assertThat(result.join()).isEqualTo(new Prober.Result(CheckStatus.PASSING, "POST /: 200"));
+        assertThat(result.join()).isEqualTo(new Result(CheckStatus.PASSING, "POST /: 200"));
     }
 
     @Test
@@ -139,9 +139,9 @@ class ProbeTest {
 
     @Test
     void waitsForAnAnswerNoLongerThanItMay() {
-        Prober.Result result = probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, HASTY));
+        Result result = probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, HASTY));
 
-        assertThat(result).isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "no answer within PT0.1S"));
+        assertThat(result).isEqualTo(new Result(CheckStatus.CRITICAL, "no answer within PT0.1S"));
     }
 
     @Test
@@ -151,7 +151,7 @@ class ProbeTest {
                 () -> Duration.ofSeconds(10).toNanos() * reads.getAndIncrement());
         answer("HTTP/1.1 200 OK\r\n\r\n");
 
-        Prober.Result result = slow.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT));
+        Result result = slow.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT));
 
         assertThat(result.output()).as("each byte takes ten of thirty seconds").contains("no answer");
     }
@@ -168,7 +168,7 @@ class ProbeTest {
                     new CheckMethod.Http("/", null, null, PATIENT), new CheckMethod.Http("/", null, tls, PATIENT),
                     new CheckMethod.Grpc("", null, null, PATIENT), new CheckMethod.Grpc("", null, tls, PATIENT))) {
                 assertThat(strict.call(endpoint(host), check))
-                        .isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "checks may not call " + host));
+                        .isEqualTo(new Result(CheckStatus.CRITICAL, "checks may not call " + host));
             }
         }
     }
@@ -182,7 +182,7 @@ class ProbeTest {
                     InetAddress.ofLiteral(lookups.getAndIncrement() == 0 ? "127.0.0.1" : "169.254.169.254")};
         }, System::nanoTime);
 
-        Prober.Result result = rebound.call(endpoint("rebinding.example.com"), new CheckMethod.Tcp(null, PATIENT));
+        Result result = rebound.call(endpoint("rebinding.example.com"), new CheckMethod.Tcp(null, PATIENT));
 
         assertThat(result.status()).isEqualTo(CheckStatus.PASSING);
         assertThat(lookups).as("it is looked up once").hasValue(1);
@@ -195,7 +195,7 @@ class ProbeTest {
                 System::nanoTime);
 
         assertThat(strict.call(endpoint("pods.example.com"), new CheckMethod.Http("/", null, null, PATIENT)))
-                .isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "checks may not call pods.example.com"));
+                .isEqualTo(new Result(CheckStatus.CRITICAL, "checks may not call pods.example.com"));
     }
 
     @Test
@@ -205,7 +205,7 @@ class ProbeTest {
         }, System::nanoTime);
 
         assertThat(broken.call(endpoint("odd.example.com"), new CheckMethod.Tcp(null, PATIENT)))
-                .isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "the check could not be made: odd name"));
+                .isEqualTo(new Result(CheckStatus.CRITICAL, "the check could not be made: odd name"));
     }
 
     @Test
@@ -213,9 +213,9 @@ class ProbeTest {
         CompletableFuture<String> request = answer(
                 "HTTP/1.1 302 Found\r\nLocation: http://169.254.169.254/latest/meta-data\r\n\r\n");
 
-        Prober.Result result = probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT));
+        Result result = probe.call(endpoint("127.0.0.1"), new CheckMethod.Http("/", null, null, PATIENT));
 
-        assertThat(result).isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "GET /: 302"));
+        assertThat(result).isEqualTo(new Result(CheckStatus.CRITICAL, "GET /: 302"));
         assertThat(request.join()).startsWith("GET / HTTP/1.1");
     }
 
@@ -226,7 +226,7 @@ class ProbeTest {
         }, System::nanoTime);
 
         assertThat(lost.call(endpoint("gone.example.com"), new CheckMethod.Tcp(null, PATIENT)))
-                .isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "the host is not known"));
+                .isEqualTo(new Result(CheckStatus.CRITICAL, "the host is not known"));
     }
 
     private Endpoint endpoint(String host) {

@@ -48,7 +48,7 @@ class ProberTest {
     private String said = "said";
     private final Prober prober = new Prober(new InstanceHealth(local.store, local.clock, new Random(2)), (_, _) -> {
         made.incrementAndGet();
-        return new Prober.Result(next, said);
+        return new Result(next, said);
     }, this::nanos, new Random(3), calls::add, meters);
 
     @AfterEach
@@ -144,7 +144,7 @@ class ProberTest {
         step(10);
         long revision = local.revision();
         Prober other = new Prober(new InstanceHealth(local.store, local.clock, new Random(4)),
-                (_, _) -> new Prober.Result(next, said), this::nanos, new Random(5), Runnable::run, meters);
+                (_, _) -> new Result(next, said), this::nanos, new Random(5), Runnable::run, meters);
 
         for (int i = 0; i < 30; i++) {
             local.clock.advance(Duration.ofSeconds(1));

@@ -47,9 +47,9 @@ class SecureProbeTest {
     void believesTheAuthorityThatIsGiven() throws Exception {
         CompletableFuture<String> request = answer("HTTP/1.1 200 OK\r\n\r\n");
 
-        Prober.Result result = call(probe, "127.0.0.1", given(null));
+        Result result = call(probe, "127.0.0.1", given(null));
 
-        assertThat(result).isEqualTo(new Prober.Result(CheckStatus.PASSING, "GET /health: 200"));
+        assertThat(result).isEqualTo(new Result(CheckStatus.PASSING, "GET /health: 200"));
         assertThat(request.join()).startsWith("GET /health HTTP/1.1\r\nHost: 127.0.0.1:");
     }
 
@@ -61,7 +61,7 @@ class SecureProbeTest {
                 .startsWith("GET /health HTTP/1.1\r\nHost: shop.example.com:" + server.getLocalPort() + "\r\n");
 
         answer("HTTP/1.1 200 OK\r\n\r\n");
-        Prober.Result wrong = call(probe, "127.0.0.1", given("bank.example.com"));
+        Result wrong = call(probe, "127.0.0.1", given("bank.example.com"));
         assertThat(wrong.status()).isEqualTo(CheckStatus.CRITICAL);
         assertThat(wrong.output()).startsWith("TLS: ").contains("bank.example.com");
     }
@@ -70,7 +70,7 @@ class SecureProbeTest {
     void doesNotBelieveWhomNobodyKnows() {
         answer("HTTP/1.1 200 OK\r\n\r\n");
 
-        Prober.Result result = call(probe, "127.0.0.1", new CheckTls(new CheckTls.SystemAuthorities(), null));
+        Result result = call(probe, "127.0.0.1", new CheckTls(new CheckTls.SystemAuthorities(), null));
 
         assertThat(result.status()).isEqualTo(CheckStatus.CRITICAL);
         assertThat(result.output()).startsWith("TLS: ");
@@ -80,7 +80,7 @@ class SecureProbeTest {
     void believesAnybodyOnlyWhereOperatorsAllowIt() {
         CheckTls anybody = new CheckTls(new CheckTls.Nobody(), "bank.example.com");
         assertThat(call(probe, "127.0.0.1", anybody)).isEqualTo(
-                new Prober.Result(CheckStatus.CRITICAL, "members may not call without verifying the certificate"));
+                new Result(CheckStatus.CRITICAL, "members may not call without verifying the certificate"));
 
         answer("HTTP/1.1 204\r\n\r\n");
         Probe trusting = probe(true);
@@ -103,17 +103,17 @@ class SecureProbeTest {
         server = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
         CheckMethod.Schedule hasty = new CheckMethod.Schedule(Duration.ofSeconds(60), Duration.ofMillis(100), 1, 1);
 
-        Prober.Result result = probe.call(endpoint("127.0.0.1"),
+        Result result = probe.call(endpoint("127.0.0.1"),
                 new CheckMethod.Http("/", null, given(null), hasty));
 
-        assertThat(result).isEqualTo(new Prober.Result(CheckStatus.CRITICAL, "no answer within PT0.1S"));
+        assertThat(result).isEqualTo(new Result(CheckStatus.CRITICAL, "no answer within PT0.1S"));
     }
 
     private CheckTls given(@Nullable String serverName) throws Exception {
         return new CheckTls(CheckTls.Authorities.parse(certificate.pem()), serverName);
     }
 
-    private Prober.Result call(Probe by, String host, CheckTls tls) {
+    private Result call(Probe by, String host, CheckTls tls) {
         return by.call(endpoint(host), new CheckMethod.Http("/health", null, tls, PATIENT));
     }
 
