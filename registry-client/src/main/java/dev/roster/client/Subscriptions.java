@@ -1,6 +1,7 @@
 package dev.roster.client;
 
 import dev.roster.api.config.ConfigClient;
+import dev.roster.api.config.ConfigItem;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceInstances;
@@ -23,6 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,14 +137,28 @@ final class Subscriptions implements Followed {
 
     @Override
     public void apply(WatchSnapshot snapshot) {
+        // An agent's, whose servers are away. The program may have heard them later than the agent has.
+        boolean cached = snapshot.revision() == 0;
         update(snapshot.revision(), () -> {
             for (ServiceInstances service : snapshot.services()) {
-                put(services, new WatchKey(Kind.SERVICE, service.namespace(), service.service()), service);
+                WatchKey key = new WatchKey(Kind.SERVICE, service.namespace(), service.service());
+                put(services, key, cached ? newer(services.get(key), service, ServiceInstances::revision) : service);
             }
             for (ConfigState config : snapshot.configs()) {
-                put(configs, new WatchKey(Kind.CONFIG, config.namespace(), config.name()), config);
+                WatchKey key = new WatchKey(Kind.CONFIG, config.namespace(), config.name());
+                put(configs, key, cached ? newer(configs.get(key), config, Subscriptions::revisionOf) : config);
             }
         });
+    }
+
+    private static <T> T newer(@Nullable WatchTarget<T> target, T told, ToLongFunction<T> revision) {
+        T known = target == null ? null : target.state().value();
+        return known != null && revision.applyAsLong(known) > revision.applyAsLong(told) ? known : told;
+    }
+
+    private static long revisionOf(ConfigState state) {
+        ConfigItem item = state.item();
+        return item == null ? 0 : item.revision();
     }
 
     @Override

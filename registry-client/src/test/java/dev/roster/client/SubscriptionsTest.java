@@ -3,6 +3,7 @@ package dev.roster.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.watch.WatchSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,23 @@ class SubscriptionsTest {
         first.close();
         assertThat(subscriptions.wanted()).isEmpty();
         assertThat(subscriptions.version()).isEqualTo(4);
+    }
+
+    @Test
+    void takesFromAnAgentsCacheOnlyWhatIsNewsAndDoesNotResumeFromIt() {
+        Watched<ServiceInstances> orders = follow("orders");
+        subscriptions.apply(new WatchSnapshot(50, List.of(service("orders", 50)), List.of()));
+        Watched<ServiceInstances> stock = follow("stock");
+
+        subscriptions.apply(new WatchSnapshot(0, List.of(service("orders", 40), service("stock", 30)), List.of()));
+
+        assertThat(orders.current()).contains(service("orders", 50));
+        assertThat(stock.current()).contains(service("stock", 30));
+        assertThat(subscriptions.wanted().orElseThrow().request().since()).isNull();
+    }
+
+    private static ServiceInstances service(String name, long revision) {
+        return new ServiceInstances("default", name, revision, List.of());
     }
 
     private Watched<ServiceInstances> follow(String service) {
