@@ -29,11 +29,11 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>admin-ui</artifactId>
+            <artifactId>registry-client</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-client</artifactId>
+            <artifactId>admin-ui</artifactId>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -136,7 +136,6 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.atomix</groupId>

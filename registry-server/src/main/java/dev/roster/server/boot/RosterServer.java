@@ -31,6 +31,10 @@ public class RosterServer {
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
             System.exit(new OperatorCommand(System.out, System.err, ProtectedMode::check).run(args));
         }
+        if (AgentProgram.isNamedBy(args)) {
+            AgentProgram.launch(args);
+            return;
+        }
         builder().listeners(new JsonLogs()).run(args);
         StartGarbage.dropSoon();
     }

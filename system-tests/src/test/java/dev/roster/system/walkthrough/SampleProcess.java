@@ -41,7 +41,7 @@ public final class SampleProcess implements AutoCloseable {
         Path log = directory.resolve(name + "-" + port + ".log");
         ProcessBuilder builder = new ProcessBuilder(
                 List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-jar", jar(name).toString(),
+                        "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-jar", jar(name + "-sample").toString(),
                         "--server.port=" + port))
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("ROSTER_CLIENT_ADDRESSES", roster.toString());
@@ -51,17 +51,21 @@ public final class SampleProcess implements AutoCloseable {
     }
 
     /** Finds the jar by its manifest: test runners hide the class path behind a jar of their own. */
-    private static Path jar(String name) throws IOException {
+    static Path jar(String name) throws IOException {
         var manifests = SampleProcess.class.getClassLoader().getResources("META-INF/MANIFEST.MF");
         for (URL manifest : Collections.list(manifests)) {
             if (manifest.openConnection() instanceof JarURLConnection connection) {
                 Path jar = Path.of(URI.create(connection.getJarFileURL().toString()));
-                if (jar.getFileName().toString().matches(name + "-sample-.*-exec\\.jar")) {
+                if (jar.getFileName().toString().matches(name + "-.*-exec\\.jar")) {
                     return jar;
                 }
             }
         }
         throw new IllegalStateException("no executable jar of " + name + " on the class path");
+    }
+
+    int port() {
+        return port;
     }
 
     /** Returns what the application answers, or why it does not. */

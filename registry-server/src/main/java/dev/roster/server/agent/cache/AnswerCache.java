@@ -1,0 +1,348 @@
+package dev.roster.server.agent.cache;
+
+import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.cache.CacheFiles.Stored;
+import dev.roster.server.agent.cache.Holder.Slot;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last answers of the servers. All are in memory, sealed; {@link #flush} brings the disk up to date. When it is full, the holder that
+ * has most loses its oldest answer, so that one caller cannot push out those of the others. Thread-safe.
+ */
+public final class AnswerCache implements Troubled, AutoCloseable {
+    /** What an answer counts beyond its bytes: a block of the disk. It also bounds the number of files. */
+    static final int ENTRY_BYTES = 4096;
+
+    private static final Logger log = LoggerFactory.getLogger(AnswerCache.class);
+
+    private final Path directory;
+    private final CacheFiles files;
+    private final Limits limits;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final Counter evictions;
+    private final Object flushing = new Object();
+    private volatile @Nullable String diskTrouble;
+
+    // Guarded by this.
+    private final Map<String, Shelf> shelves = new HashMap<>();
+    private final Set<Name> removed = new HashSet<>();
+    private long bytes;
+
+    /**
+     * How much is kept.
+     *
+     * @param maxAge how long after a server has last confirmed an answer
+     */
+    public record Limits(long maxBytes, Duration maxAge) {
+        /** Returns the size of the largest answer that is kept. */
+        public int maxAnswerBytes() {
+            return Math.clamp(maxBytes / 4, 0, Integer.MAX_VALUE);
+        }
+    }
+
+    /**
+     * An answer.
+     *
+     * @param age since a server has last confirmed it
+     */
+    public record Kept(ByteBuffer content, Duration age) {}
+
+    private record Name(String holder, String slot) {}
+
+    /** The answers of one holder, the one that was confirmed longest ago first. */
+    private static final class Shelf {
+        private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+        private Terms terms = Terms.UNKNOWN;
+        private long bytes;
+    }
+
+    private static final class Entry {
+        private final byte[] sealed;
+        private long revision;
+        private Instant confirmedAt;
+
+        /** The time of its file; null while that lacks these bytes. */
+        private @Nullable Instant onDisk;
+
+        Entry(byte[] sealed, long revision, Instant confirmedAt) {
+            this.sealed = sealed;
+            this.revision = revision;
+            this.confirmedAt = confirmedAt;
+        }
+    }
+
+    /**
+     * Reads what an earlier run has left.
+     *
+     * @param random a secure one, for nonces
+     */
+    public AnswerCache(Path directory, Limits limits, InstantSource clock, RandomGenerator random, MeterRegistry meters)
+            throws IOException {
+        this.directory = directory;
+        this.files = new CacheFiles(directory);
+        this.limits = limits;
+        this.clock = clock;
+        this.random = random;
+        String name = directory.getFileName().toString();
+        this.evictions = Counter.builder("roster.agent.cache.evictions").tag("cache", name)
+                .description("Answers that were dropped, or not kept, for lack of room").register(meters);
+        files.readAll(limits.maxBytes(), this::restore);
+        Gauge.builder("roster.agent.cache.size", this::bytes).tag("cache", name).baseUnit("bytes")
+                .description("What the answers in the cache count").register(meters);
+    }
+
+    private synchronized void restore(Stored stored) {
+        byte[] sealed = new byte[stored.sealed().remaining()];
+        stored.sealed().get(sealed);
+        Entry entry = new Entry(sealed, 0, stored.confirmedAt());
+        entry.onDisk = stored.confirmedAt();
+        if (stored.terms().rights() != 0) {
+            shelves.computeIfAbsent(stored.holder(), _ -> new Shelf()).terms = stored.terms();
+        }
+        add(stored.holder(), stored.slot(), entry);
+    }
+
+    /** Returns how much is kept. */
+    public Limits limits() {
+        return limits;
+    }
+
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Tells whether there is an answer, without decrypting it. */
+    public synchronized boolean has(Slot slot) {
+        return entry(slot) != null;
+    }
+
+    /** Tells whether a holder has any answer. */
+    public synchronized boolean has(Holder holder) {
+        return shelves.containsKey(holder.id());
+    }
+
+    /** Returns an answer, unless it is too old or its token has ended. */
+    public synchronized Optional<Kept> find(Slot slot) {
+        Entry entry = entry(slot);
+        if (entry == null) {
+            return Optional.empty();
+        }
+        Duration age = Duration.between(entry.confirmedAt, clock.instant());
+        return open(slot, entry).map(plain -> new Kept(ByteBuffer.wrap(plain), age.isNegative() ? Duration.ZERO : age));
+    }
+
+    /**
+     * Keeps an answer in place of the one before.
+     *
+     * @param revision up to which a stream has told it; 0 if no stream has
+     */
+    public synchronized void put(Slot slot, byte[] content, long revision) {
+        if (content.length > limits.maxAnswerBytes()) {
+            evictions.increment();
+            remove(slot);
+        } else {
+            add(slot.holder().id(), slot.id(),
+                    new Entry(slot.holder().seal(slot.id(), content, random), revision, clock.instant()));
+        }
+    }
+
+    /** Notes that an answer still holds; tells whether there is one. */
+    public synchronized boolean confirm(Slot slot) {
+        Entry entry = entry(slot);
+        Shelf shelf = shelves.get(slot.holder().id());
+        if (entry == null || shelf == null) {
+            return false;
+        }
+        entry.confirmedAt = clock.instant();
+        shelf.entries.putLast(slot.id(), entry);
+        return true;
+    }
+
+    /**
+     * Takes an answer from one revision of a stream to the next. Another stream may have done so already. An answer that has missed
+     * something stays as it is, and ages.
+     *
+     * @param change what the step does to it, null if nothing
+     */
+    public synchronized void advance(Slot slot, long from, long to, @Nullable UnaryOperator<byte[]> change) {
+        Entry entry = entry(slot);
+        if (entry == null || entry.revision < from) {
+            return;
+        }
+        if (change != null && entry.revision < to) {
+            open(slot, entry).ifPresent(before -> put(slot, change.apply(before), to));
+        } else {
+            entry.revision = Math.max(entry.revision, to);
+            confirm(slot);
+        }
+    }
+
+    /** Drops an answer. */
+    public synchronized void remove(Slot slot) {
+        remove(slot.holder().id(), slot.id());
+    }
+
+    /** Drops all answers of a holder. */
+    public synchronized void forget(Holder holder) {
+        Shelf shelf = shelves.get(holder.id());
+        if (shelf != null) {
+            List.copyOf(shelf.entries.keySet()).forEach(slot -> remove(holder.id(), slot));
+        }
+    }
+
+    /** Returns what was said of a holder's token. It is kept as long as the holder has answers. */
+    public synchronized Terms terms(Holder holder) {
+        Shelf shelf = shelves.get(holder.id());
+        return shelf == null ? Terms.UNKNOWN : shelf.terms;
+    }
+
+    /** Notes what the servers say of a holder's token. */
+    public synchronized void setTerms(Holder holder, Terms terms) {
+        Shelf shelf = shelves.get(holder.id());
+        if (shelf != null && !shelf.terms.equals(terms)) {
+            shelf.terms = terms;
+            shelf.entries.values().forEach(entry -> entry.onDisk = null);
+        }
+    }
+
+    private @Nullable Entry entry(Slot slot) {
+        Shelf shelf = shelves.get(slot.holder().id());
+        Entry entry = shelf == null ? null : shelf.entries.get(slot.id());
+        return shelf == null || entry == null || isOver(shelf, entry, clock.instant()) ? null : entry;
+    }
+
+    private boolean isOver(Shelf shelf, Entry entry, Instant now) {
+        return shelf.terms.haveEnded(now) || Duration.between(entry.confirmedAt, now).compareTo(limits.maxAge()) > 0;
+    }
+
+    private Optional<byte[]> open(Slot slot, Entry entry) {
+        Optional<byte[]> plain = slot.holder().open(slot.id(), entry.sealed);
+        if (plain.isEmpty()) {
+            log.warn("An answer in {} is damaged, and is dropped", directory);
+            remove(slot);
+        }
+        return plain;
+    }
+
+    private void add(String holder, String slot, Entry entry) {
+        Shelf shelf = shelves.computeIfAbsent(holder, _ -> new Shelf());
+        Entry before = shelf.entries.putLast(slot, entry);
+        count(shelf, weight(entry) - (before == null ? 0 : weight(before)));
+        removed.remove(new Name(holder, slot));
+        while (bytes > limits.maxBytes()) {
+            Map.Entry<String, Shelf> largest = Collections.max(shelves.entrySet(),
+                    Comparator.comparingLong(one -> one.getValue().bytes));
+            remove(largest.getKey(), largest.getValue().entries.firstEntry().getKey());
+            evictions.increment();
+        }
+    }
+
+    private void remove(String holder, String slot) {
+        Shelf shelf = shelves.get(holder);
+        Entry entry = shelf == null ? null : shelf.entries.remove(slot);
+        if (shelf != null && entry != null) {
+            count(shelf, -weight(entry));
+            removed.add(new Name(holder, slot));
+            if (shelf.entries.isEmpty()) {
+                shelves.remove(holder);
+            }
+        }
+    }
+
+    private void count(Shelf shelf, long more) {
+        shelf.bytes += more;
+        bytes += more;
+    }
+
+    private static long weight(Entry entry) {
+        return (long) ENTRY_BYTES + entry.sealed.length;
+    }
+
+    /** Drops what is over, and writes what has changed. A disk that fails is a {@linkplain #troubles trouble}; memory serves on. */
+    public void flush() {
+        synchronized (flushing) {
+            List<Stored> changed = new ArrayList<>();
+            List<Stored> confirmed = new ArrayList<>();
+            List<Name> gone = collect(changed, confirmed);
+            try {
+                for (Name name : gone) {
+                    files.delete(name.holder, name.slot);
+                }
+                for (Stored answer : changed) {
+                    files.write(answer);
+                }
+                for (Stored answer : confirmed) {
+                    files.touch(answer);
+                }
+                diskTrouble = null;
+            } catch (IOException e) {
+                doubtDisk(gone);
+                String trouble = "The cache cannot be written to " + directory + ", so a restart would lose it: " + e;
+                if (diskTrouble == null) {
+                    log.warn("{}", trouble);
+                }
+                diskTrouble = trouble;
+            }
+        }
+    }
+
+    private synchronized List<Name> collect(List<Stored> changed, List<Stored> confirmed) {
+        Instant now = clock.instant();
+        List<Name> over = new ArrayList<>();
+        shelves.forEach((holder, shelf) -> shelf.entries.forEach((slot, entry) -> {
+            if (isOver(shelf, entry, now)) {
+                over.add(new Name(holder, slot));
+            } else if (!entry.confirmedAt.equals(entry.onDisk)) {
+                (entry.onDisk == null ? changed : confirmed)
+                        .add(new Stored(holder, slot, shelf.terms, ByteBuffer.wrap(entry.sealed), entry.confirmedAt));
+                entry.onDisk = entry.confirmedAt;
+            }
+        }));
+        over.forEach(name -> remove(name.holder, name.slot));
+        List<Name> gone = List.copyOf(removed);
+        removed.clear();
+        return gone;
+    }
+
+    /** Has everything written again. Of the deletions, as many are tried again as there can be files. */
+    private synchronized void doubtDisk(List<Name> gone) {
+        gone.stream().limit(limits.maxBytes() / ENTRY_BYTES).forEach(removed::add);
+        shelves.values().forEach(shelf -> shelf.entries.values().forEach(entry -> entry.onDisk = null));
+    }
+
+    @Override
+    public List<String> troubles() {
+        String trouble = diskTrouble;
+        return trouble == null ? List.of() : List.of(trouble);
+    }
+
+    @Override
+    public void close() {
+        flush();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.roster.server.agent.relay;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.Semaphore;
+
+/** Bytes that count against the memory that all requests share, until it is cleared or closed. For one thread. */
+final class Buffer implements AutoCloseable {
+    static final int PIECE_BYTES = 16 * 1024;
+
+    private final Semaphore room;
+    private final int maxBytes;
+    private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private int counted;
+
+    /** @param room has a permit for each byte */
+    Buffer(Semaphore room, int maxBytes) {
+        this.room = room;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Adds a piece in any case; tells whether there was room for it. If not, nothing more may be added. */
+    boolean add(byte[] piece, int offset, int length) {
+        bytes.write(piece, offset, length);
+        boolean fits = !isTooLarge() && room.tryAcquire(length);
+        counted += fits ? length : 0;
+        return fits;
+    }
+
+    /** Reads while there is room; tells whether it has come to the end. */
+    boolean fill(InputStream source) throws IOException {
+        byte[] piece = new byte[PIECE_BYTES];
+        for (int count = source.read(piece); count >= 0; count = source.read(piece)) {
+            if (!add(piece, 0, count)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    boolean isTooLarge() {
+        return bytes.size() > maxBytes;
+    }
+
+    /** Returns the bytes, which go on counting. */
+    byte[] toArray() {
+        return bytes.toByteArray();
+    }
+
+    /** Empties it. It may be filled again. */
+    void clear() {
+        room.release(counted);
+        counted = 0;
+        bytes = new ByteArrayOutputStream();
+    }
+
+    @Override
+    public void close() {
+        clear();
+    }
+}

@@ -1,0 +1,186 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.api.security.Identity;
+import dev.roster.server.agent.Wire;
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.cache.Terms;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The tokens that have answers in the cache. The servers are asked now and then whether each still holds, so that a token that was revoked,
+ * or has lost rights, finds nothing in the next outage. Tokens stay in memory for that, and only there. Thread-safe.
+ */
+public final class Callers {
+    static final Duration CHECK_EVERY = Duration.ofSeconds(30);
+
+    private static final String BEARER = "Bearer ";
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int MAX_ANSWER_BYTES = 8 << 20;
+    private static final int MAX_PAGES = 100;
+
+    private static final Logger log = LoggerFactory.getLogger(Callers.class);
+
+    private final Servers servers;
+    private final AnswerCache cache;
+    private final InstantSource clock;
+
+    /** By the id of the holder. Each has answers or streams, which bounds them. */
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+    private static final class Known {
+        private final Holder holder;
+        private final String authorization;
+        private final Set<Closeable> streams = ConcurrentHashMap.newKeySet();
+        private Instant checkedAt = Instant.EPOCH;
+
+        Known(Holder holder, String authorization) {
+            this.holder = holder;
+            this.authorization = authorization;
+        }
+    }
+
+    /** Makes it; somebody has to call {@link #check}. */
+    public Callers(Servers servers, AnswerCache cache, InstantSource clock) {
+        this.servers = servers;
+        this.cache = cache;
+        this.clock = clock;
+    }
+
+    /** Returns whose answers a request gets from the cache; empty for a password, which the cache would help to guess. */
+    static Optional<Holder> holderOf(Outgoing request) {
+        String authorization = request.authorization();
+        return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? Optional.of(new Holder(authorization))
+                : Optional.empty();
+    }
+
+    /** Has a token checked from now on, if it has answers. */
+    void remember(Holder holder, Outgoing request) {
+        if (cache.has(holder)) {
+            known.computeIfAbsent(holder.id(), _ -> new Known(holder, request.authorization()));
+        }
+    }
+
+    /** Has a stream closed if the answers of its holder are dropped, so that it is resumed and fills the cache anew. Returns the undoing. */
+    Runnable attach(Holder holder, Outgoing request, Closeable stream) {
+        Known caller = known.compute(holder.id(), (_, before) -> {
+            Known now = before == null ? new Known(holder, request.authorization()) : before;
+            now.streams.add(stream);
+            return now;
+        });
+        return () -> caller.streams.remove(stream);
+    }
+
+    /** Drops all answers of a holder. */
+    void forget(Holder holder) {
+        cache.forget(holder);
+        Known caller = known.remove(holder.id());
+        if (caller != null) {
+            caller.streams.forEach(Upstream::closeQuietly);
+        }
+    }
+
+    /** Asks about the tokens whose time has come. For one thread. */
+    public void check() {
+        known.keySet().forEach(id -> known.computeIfPresent(id,
+                (_, caller) -> cache.has(caller.holder) || !caller.streams.isEmpty() ? caller : null));
+        for (Known caller : known.values()) {
+            Instant now = clock.instant();
+            if (cache.has(caller.holder) && Duration.between(caller.checkedAt, now).abs().compareTo(CHECK_EVERY) >= 0) {
+                try {
+                    check(caller);
+                    caller.checkedAt = now;
+                } catch (Refusal e) {
+                    return;
+                } catch (IOException | JacksonException | DateTimeException e) {
+                    log.debug("A token could not be checked", e);
+                    caller.checkedAt = now;
+                }
+            }
+        }
+    }
+
+    private void check(Known caller) throws Refusal, IOException {
+        try (Reply reply = servers.send(Outgoing.get("/api/v1/identity", caller.authorization, PATIENCE))) {
+            if (reply.status() == 401) {
+                forget(caller.holder);
+            } else if (reply.status() == 200) {
+                Identity identity = Wire.JSON.readValue(reply.body().readNBytes(MAX_ANSWER_BYTES), Identity.class);
+                long rights = ByteBuffer.wrap(sha256(Wire.JSON.writeValueAsString(identity))).getLong() | 1;
+                Terms before = cache.terms(caller.holder);
+                if (before.rights() == 0) {
+                    cache.setTerms(caller.holder, new Terms(rights, endMillis(caller.authorization)));
+                } else if (before.rights() != rights) {
+                    forget(caller.holder);
+                }
+            }
+        }
+    }
+
+    /** A provider's token says when it ends, and the servers have just accepted it. Roster's own are listed, under their SHA-256. */
+    private long endMillis(String authorization) throws Refusal, IOException {
+        if (authorization.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        String token = authorization.substring(BEARER.length()).strip();
+        String[] parts = token.split("\\.", -1);
+        if (parts.length == 3 && parts[1].matches("[\\w-]+")) {
+            return TimeUnit.SECONDS.toMillis(
+                    Wire.JSON.readTree(Base64.getUrlDecoder().decode(parts[1])).path("exp").asLong(Long.MAX_VALUE));
+        }
+        String hash = HexFormat.of().formatHex(sha256(token));
+        String query = "";
+        for (int page = 0; page < MAX_PAGES; page++) {
+            JsonNode listed = tokens(query, authorization);
+            for (JsonNode one : listed.path("items")) {
+                if (hash.startsWith(one.path("id").stringValue("-"))) {
+                    return Instant.parse(one.path("expiresAt").stringValue("")).toEpochMilli();
+                }
+            }
+            if (!listed.path("nextCursor").isString()) {
+                break;
+            }
+            query = "&cursor=" + URLEncoder.encode(listed.path("nextCursor").stringValue(), StandardCharsets.UTF_8);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private JsonNode tokens(String query, String authorization) throws Refusal, IOException {
+        try (Reply reply = servers.send(Outgoing.get("/api/v1/tokens?limit=1000" + query, authorization, PATIENCE))) {
+            if (reply.isUnavailable() || reply.status() == 429) {
+                throw new IOException("the list of tokens is answered " + reply.status());
+            }
+            return Wire.JSON.readTree(reply.body().readNBytes(MAX_ANSWER_BYTES));
+        }
+    }
+
+    private static byte[] sha256(String text) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

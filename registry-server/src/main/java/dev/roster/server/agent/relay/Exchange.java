@@ -1,0 +1,186 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.api.Problem;
+import dev.roster.server.agent.Wire;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+/** A request to the agent and its answer. Writing waits for the caller. For one thread. */
+final class Exchange {
+    /** Of one connection (RFC 9110, section 7.6.1), or set anew for the next. */
+    private static final Set<String> OF_THE_HOP = Set.of("connection", "keep-alive", "te", "trailer",
+            "transfer-encoding", "upgrade",
+            "content-length", "date");
+
+    /** Without {@code Accept-Encoding} the agent can read the answers. A server may believe the agent where a request comes from. */
+    private static final Pattern NOT_PASSED = Pattern
+            .compile(
+                    "host|expect|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
+
+    /** What curl leaves as it is, and a URI cannot have. */
+    private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
+
+    private final Request request;
+    private final Response response;
+
+    Exchange(Request request, Response response) {
+        this.request = request;
+        this.response = response;
+    }
+
+    String method() {
+        return request.getMethod();
+    }
+
+    /** Returns the path as it was sent, percent-encoded. */
+    String path() {
+        return escaped(request.getHttpURI().getPath());
+    }
+
+    /** Returns path and query. */
+    String target() {
+        return query().isEmpty() ? path() : path() + "?" + query();
+    }
+
+    /** Returns what the request asks, whatever the order of its parameters and however long it would wait. */
+    String question() {
+        return path() + "?"
+                + parameters().filter(one -> !one.startsWith("wait=")).sorted().collect(Collectors.joining("&"));
+    }
+
+    Optional<String> parameter(String name) {
+        return parameters().map(one -> URLDecoder.decode(one, StandardCharsets.UTF_8))
+                .filter(one -> one.startsWith(name + "="))
+                .map(one -> one.substring(name.length() + 1)).findFirst();
+    }
+
+    /** Tells whether the caller wants nothing but the present state. */
+    boolean isLinearizable() {
+        return parameter("consistency").filter(value -> !value.equals("local")).isPresent();
+    }
+
+    private Stream<String> parameters() {
+        return Arrays.stream(query().split("&", -1));
+    }
+
+    private String query() {
+        return escaped(Objects.requireNonNullElse(request.getHttpURI().getQuery(), ""));
+    }
+
+    private static String escaped(String text) {
+        return UNESCAPED.matcher(text).replaceAll(
+                found -> Matcher.quoteReplacement(URLEncoder.encode(found.group(), StandardCharsets.UTF_8)));
+    }
+
+    /** Returns a header, empty if there is none. */
+    String header(String name) {
+        return Objects.requireNonNullElse(request.getHeaders().get(name), "");
+    }
+
+    List<Map.Entry<String, String>> headersToPassOn() {
+        return request.getHeaders().stream()
+                .filter(field -> !OF_THE_HOP.contains(field.getLowerCaseName())
+                        && !NOT_PASSED.matcher(field.getLowerCaseName()).matches())
+                .map(field -> Map.entry(field.getName(), field.getValue())).toList();
+    }
+
+    InputStream body() {
+        return Content.Source.asInputStream(request);
+    }
+
+    boolean isFromThisHost() {
+        return request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from
+                && from.getAddress().isLoopbackAddress();
+    }
+
+    /** The agent serves no page, so every origin is foreign. A foreign name may be that of a page which has had it point here. */
+    boolean mayBeFromWebPage() {
+        String site = header("Sec-Fetch-Site");
+        String host = Request.getServerName(request);
+        return !header("Origin").isEmpty() || !(site.isEmpty() || site.equals("none"))
+                || !(host.equalsIgnoreCase("localhost") || NetUtil.isValidIpV4Address(host)
+                        || NetUtil.isValidIpV6Address(host));
+    }
+
+    void setHeader(String name, String value) {
+        response.getHeaders().put(name, value);
+    }
+
+    /** Marks the answer as one from the cache. */
+    void markStale(Duration age) {
+        setHeader("Roster-Stale", "true");
+        setHeader("Age", Long.toString(age.toSeconds()));
+        setHeader("Cache-Control", "no-store");
+    }
+
+    /** Takes over status and headers of a server's answer. */
+    void begin(Reply reply) {
+        response.setStatus(reply.status());
+        reply.headers().map().forEach((name, values) -> {
+            if (!OF_THE_HOP.contains(name.toLowerCase(Locale.ROOT))) {
+                values.forEach(value -> response.getHeaders().add(name, value));
+            }
+        });
+    }
+
+    /** Sends a piece of the body at once. */
+    void write(ByteBuffer piece) throws IOException {
+        Content.Sink.write(response, false, piece);
+    }
+
+    /** Sends the last piece of the body, or all of it. */
+    void end(ByteBuffer piece) throws IOException {
+        Content.Sink.write(response, true, piece);
+    }
+
+    /** Sends the rest of a body as it comes. */
+    void copy(InputStream body) throws IOException {
+        byte[] piece = new byte[Buffer.PIECE_BYTES];
+        for (int count = body.read(piece); count >= 0; count = body.read(piece)) {
+            write(ByteBuffer.wrap(piece, 0, count));
+        }
+    }
+
+    void pass(Reply reply) throws IOException {
+        begin(reply);
+        copy(reply.body());
+    }
+
+    void respond(int status, String type, ByteBuffer body) throws IOException {
+        response.setStatus(status);
+        setHeader("Content-Type", type);
+        setHeader("X-Content-Type-Options", "nosniff");
+        end(body);
+    }
+
+    void refuse(Refusal refusal) throws IOException {
+        Problem problem = refusal.problem(path());
+        if (problem.status() == 503) {
+            setHeader("Retry-After", "1");
+        } else if (problem.status() == 401) {
+            setHeader("WWW-Authenticate", "Bearer");
+        }
+        respond(problem.status(), "application/problem+json", ByteBuffer.wrap(Wire.JSON.writeValueAsBytes(problem)));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.Wire;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The agent's port for HTTP: the API, and the agent's own health and metrics. */
+public final class Listener implements AutoCloseable {
+    /** Each has one request at a time, so this bounds requests and streams too. */
+    private static final int MAX_CONNECTIONS = 4096;
+
+    // As the servers have them.
+    private static final int MAX_HEADER_BYTES = 16 * 1024;
+    private static final Duration IDLE = Duration.ofSeconds(60);
+
+    private static final Logger log = LoggerFactory.getLogger(Listener.class);
+
+    private final Relay relay;
+    private final Troubled parts;
+    private final Supplier<String> metrics;
+    private final Server server;
+    private final ServerConnector connector;
+
+    /** @param troubles null for callers that are not to know them */
+    private record Health(String status, @Nullable List<String> troubles) {}
+
+    /**
+     * Listens.
+     *
+     * @param metrics gives them in the text format of Prometheus
+     * @param executor runs each request, which may wait for long
+     * @throws IOException if the port is taken, or not allowed
+     */
+    public Listener(InetSocketAddress address, Relay relay, Troubled parts, Supplier<String> metrics, Executor executor)
+            throws IOException {
+        this.relay = relay;
+        this.parts = parts;
+        this.metrics = metrics;
+        QueuedThreadPool pool = new QueuedThreadPool(16, 2);
+        pool.setName("agent");
+        pool.setVirtualThreadsExecutor(executor);
+        server = new Server(pool);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setRequestHeaderSize(MAX_HEADER_BYTES);
+        // Or a token would be taken for an earlier one on the connection that differs only in case.
+        http.setHeaderCacheCaseSensitive(true);
+        connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
+        connector.setHost(address.getAddress().getHostAddress());
+        connector.setPort(address.getPort());
+        connector.setIdleTimeout(IDLE.toMillis());
+        server.addConnector(connector);
+        server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
+        server.setHandler(new Requests());
+        connector.open();
+        try {
+            server.start();
+        } catch (Exception e) {
+            // Jetty declares no narrower type.
+            throw new IOException(e);
+        }
+    }
+
+    /** Returns the port on which it listens. */
+    public int port() {
+        return connector.getLocalPort();
+    }
+
+    private void serve(Exchange exchange) throws IOException, InterruptedException {
+        if (exchange.header("Via").contains(Outgoing.VIA)) {
+            exchange.refuse(new Refusal(Refusal.Kind.NO_SERVER,
+                    "roster.agent.servers names an agent: name the servers themselves"));
+        } else if (exchange.path().equals("/actuator/health")) {
+            List<String> troubles = parts.troubles();
+            Health health = new Health(troubles.isEmpty() ? "UP" : "DEGRADED",
+                    exchange.isFromThisHost() && !exchange.mayBeFromWebPage() ? troubles : null);
+            exchange.respond(200, "application/json", ByteBuffer.wrap(Wire.JSON.writeValueAsBytes(health)));
+        } else if (exchange.path().equals("/actuator/prometheus")) {
+            exchange.respond(200, "text/plain;version=0.0.4;charset=utf-8",
+                    StandardCharsets.UTF_8.encode(metrics.get()));
+        } else {
+            relay.serve(exchange);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.stop();
+        } catch (Exception e) {
+            // Jetty declares no narrower type.
+            log.warn("The agent's port was not closed in order", e);
+        }
+    }
+
+    private final class Requests extends Handler.Abstract {
+        @Override
+        public boolean handle(Request request, Response response, Callback callback) {
+            // A request may wait for a server for longer. Reads and writes still time out.
+            request.addIdleTimeoutListener(_ -> false);
+            try {
+                serve(new Exchange(request, response));
+                callback.succeeded();
+            } catch (IOException e) {
+                log.debug("An exchange has broken off", e);
+                callback.failed(new Request.Handler.AbortException(e));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                callback.failed(new Request.Handler.AbortException(e));
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.AnswerCache.Kept;
+import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.cache.Holder.Slot;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
+
+/** Lookups of services and reads of configuration: answered by a server and kept, or else from what was kept. Thread-safe. */
+final class Lookups {
+    private static final Pattern PATHS = Pattern.compile("/api/v1/namespaces/[^/]+/"
+            + "(services(/[^/]+(/instances(/[^/]+)?|/load-balancing)?)?|configs(/[^/]+)?|effective-config)");
+
+    /** For a server, when the cache could answer: less than the 5 s after which the Java client gives up. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /** As the servers have it. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(25);
+
+    private final Servers servers;
+    private final AnswerCache cache;
+    private final Callers callers;
+    private final Semaphore room;
+
+    /** An answer as it is kept: status, media type and entity tag on a line each, then the body. */
+    private record Answer(int status, String type, String tag, ByteBuffer body) {
+        static byte[] write(Reply reply, byte[] body) {
+            byte[] head = (reply.status() + "\n" + reply.header("Content-Type") + "\n" + reply.header("ETag") + "\n")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+        }
+
+        static Answer read(Kept kept) {
+            ByteBuffer bytes = kept.content().duplicate();
+            return new Answer(Integer.parseInt(line(bytes)), line(bytes), line(bytes), bytes);
+        }
+
+        private static String line(ByteBuffer bytes) {
+            StringBuilder line = new StringBuilder();
+            for (byte next = bytes.get(); next != '\n'; next = bytes.get()) {
+                line.append((char) Byte.toUnsignedInt(next));
+            }
+            return line.toString();
+        }
+    }
+
+    Lookups(Servers servers, AnswerCache cache, Callers callers, Semaphore room) {
+        this.servers = servers;
+        this.cache = cache;
+        this.callers = callers;
+        this.room = room;
+    }
+
+    static boolean isOne(Exchange exchange) {
+        return exchange.method().equals("GET") && PATHS.matcher(exchange.path()).matches()
+                && !exchange.isLinearizable();
+    }
+
+    Outcome serve(Exchange exchange, Outgoing request, Holder holder)
+            throws IOException, Refusal, InterruptedException {
+        Slot slot = holder.slot(exchange.question());
+        Duration wait = waitOf(exchange);
+        try (Reply reply = servers.send(request.within(cache.has(slot) ? PATIENCE.plus(wait) : null))) {
+            Optional<Kept> kept = reply.leavesItToTheCache() ? cache.find(slot) : Optional.empty();
+            if (kept.isPresent()) {
+                return answerStale(exchange, kept.get(), wait);
+            }
+            pass(exchange, reply, slot);
+            return Outcome.PASSED;
+        } catch (Refusal away) {
+            return answerStale(exchange, cache.find(slot).orElseThrow(() -> away), wait);
+        } finally {
+            callers.remember(holder, request);
+        }
+    }
+
+    private void pass(Exchange exchange, Reply reply, Slot slot) throws IOException, Refusal {
+        switch (reply.status()) {
+            case 200, 404 -> {
+                keepAndPass(exchange, reply, slot);
+                return;
+            }
+            case 304 -> {
+                if (cache.find(slot).filter(kept -> Answer.read(kept).tag.equals(reply.header("ETag"))).isPresent()) {
+                    cache.confirm(slot);
+                } else {
+                    cache.remove(slot);
+                }
+            }
+            case 401 -> callers.forget(slot.holder());
+            case 403 -> cache.remove(slot);
+            default -> {
+                // It says nothing of what was kept.
+            }
+        }
+        exchange.pass(reply);
+    }
+
+    private void keepAndPass(Exchange exchange, Reply reply, Slot slot) throws IOException, Refusal {
+        try (Buffer buffer = new Buffer(room, cache.limits().maxAnswerBytes())) {
+            boolean whole = read(reply, buffer);
+            byte[] body = buffer.toArray();
+            exchange.begin(reply);
+            if (whole) {
+                // A proxy that has lost its servers may answer 404 too, or with a page.
+                if (reply.header("Content-Type")
+                        .startsWith(reply.status() == 200 ? "application/json" : "application/problem+json")) {
+                    cache.put(slot, Answer.write(reply, body), 0);
+                }
+                exchange.end(ByteBuffer.wrap(body));
+            } else {
+                cache.remove(slot);
+                exchange.write(ByteBuffer.wrap(body));
+                exchange.copy(reply.body());
+            }
+        }
+    }
+
+    private static boolean read(Reply reply, Buffer buffer) throws Refusal {
+        try {
+            return buffer.fill(reply.body());
+        } catch (IOException e) {
+            throw new Refusal(Refusal.Kind.NO_SERVER, "The server's answer broke off: " + Upstream.reason(e));
+        }
+    }
+
+    /** Whoever waits for a change is kept waiting until a server is back, since it would ask again at once. */
+    private Outcome answerStale(Exchange exchange, Kept kept, Duration wait) throws IOException, InterruptedException {
+        Answer answer = Answer.read(kept);
+        boolean unchanged = !answer.tag.isEmpty() && exchange.header("If-None-Match").contains(answer.tag);
+        if (unchanged && wait.isPositive()) {
+            Duration least = Collections.min(List.of(wait, Duration.ofSeconds(1)));
+            Thread.sleep(least);
+            servers.awaitAny(wait.minus(least));
+        }
+        exchange.markStale(kept.age());
+        if (!answer.tag.isEmpty()) {
+            exchange.setHeader("ETag", answer.tag);
+        }
+        exchange.respond(unchanged ? 304 : answer.status, answer.type,
+                unchanged ? ByteBuffer.allocate(0) : answer.body);
+        return Outcome.STALE;
+    }
+
+    /** What is out of range is for the servers to refuse. */
+    private static Duration waitOf(Exchange exchange) {
+        try {
+            return exchange.parameter("wait").map(Duration::parse)
+                    .filter(wait -> wait.isPositive() && wait.compareTo(MAX_WAIT) <= 0)
+                    .orElse(Duration.ZERO);
+        } catch (DateTimeParseException e) {
+            return Duration.ZERO;
+        }
+    }
+}

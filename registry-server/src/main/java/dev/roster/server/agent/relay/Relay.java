@@ -1,0 +1,129 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.api.watch.WatchRequest;
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.Holder;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Serves the API: decides in whose name a request goes to the servers, and whether the cache has a part in it. Thread-safe. */
+public final class Relay {
+    /** The largest archive that the servers import. */
+    private static final int MAX_BODY_BYTES = 32 << 20;
+
+    /** For all bodies, answers and events that are on their way. */
+    private static final int ROOM_BYTES = 64 << 20;
+
+    /** Without dot segments, by which a path would leave the API at the server. */
+    private static final Pattern API = Pattern.compile("(?i)(?!.*/(\\.|%2e){1,2}([/;]|$))/api/v1/.*");
+
+    private final Servers servers;
+    private final Supplier<String> anonymous;
+    private final Semaphore room = new Semaphore(ROOM_BYTES);
+    private final Lookups lookups;
+    private final Streams streams;
+    private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
+
+    /** @param anonymous gives the header {@code Authorization} for callers on this host that send none; empty for none */
+    public Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous,
+            MeterRegistry meters) {
+        this.servers = servers;
+        this.anonymous = anonymous;
+        this.lookups = new Lookups(servers, cache, callers, room);
+        this.streams = new Streams(servers, cache, callers, room);
+        for (Outcome outcome : Outcome.values()) {
+            counters.put(outcome,
+                    Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+                            .description("Requests of the API to the agent, by who has answered").register(meters));
+        }
+    }
+
+    void serve(Exchange exchange) throws IOException, InterruptedException {
+        try (Buffer buffer = new Buffer(room, MAX_BODY_BYTES)) {
+            if (!API.matcher(exchange.path()).matches()) {
+                throw new Refusal(Refusal.Kind.NOT_FOUND,
+                        "This is an agent. It serves /api/v1, /actuator/health and /actuator/prometheus; the console is at the servers");
+            }
+            String authorization = authorization(exchange);
+            serve(exchange, authorization, body(exchange, buffer));
+        } catch (Refusal refusal) {
+            count(Outcome.REFUSED);
+            exchange.refuse(refusal);
+        }
+    }
+
+    private void serve(Exchange exchange, String authorization, byte[] body)
+            throws IOException, Refusal, InterruptedException {
+        String method = exchange.method();
+        boolean watches = method.equals("POST") && exchange.path().equals(Streams.PATH);
+        Outgoing request = new Outgoing(method, exchange.target(), exchange.headersToPassOn(), authorization,
+                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body),
+                watches || method.equals("GET") || method.equals("HEAD"), null);
+        requireValid(request);
+        Optional<Holder> holder = Callers.holderOf(request);
+        Optional<WatchRequest> wanted = watches && !exchange.isLinearizable() ? Streams.wanted(body) : Optional.empty();
+        if (holder.isPresent() && wanted.isPresent()) {
+            streams.serve(exchange, request, holder.get(), wanted.get(), this::count);
+        } else if (holder.isPresent() && Lookups.isOne(exchange)) {
+            count(lookups.serve(exchange, request, holder.get()));
+        } else {
+            try (Reply reply = servers.send(request)) {
+                count(Outcome.PASSED);
+                exchange.pass(reply);
+            }
+        }
+    }
+
+    /** Without the JDK's message, which would quote the header. */
+    private static void requireValid(Outgoing request) throws Refusal {
+        try {
+            var _ = request.to(URI.create("http://localhost"));
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(Refusal.Kind.MALFORMED, "The method or a header cannot be passed on");
+        }
+    }
+
+    /** Whoever shows nothing is trusted for being on this host, so it must be, and no page in a browser. */
+    private String authorization(Exchange exchange) throws Refusal {
+        String own = exchange.header("Authorization");
+        if (!own.isEmpty()) {
+            return own;
+        }
+        if (!exchange.isFromThisHost()) {
+            throw new Refusal(Refusal.Kind.UNAUTHENTICATED,
+                    "The agent takes requests without credentials only on loopback: send a token");
+        }
+        if (exchange.mayBeFromWebPage()) {
+            throw new Refusal(Refusal.Kind.CROSS_SITE,
+                    "The agent takes requests without credentials only from programs that call it localhost or by its address: send a token");
+        }
+        return anonymous.get();
+    }
+
+    /** The whole body is read first, so that it can be sent to a second server. */
+    private static byte[] body(Exchange exchange, Buffer buffer) throws IOException, Refusal {
+        if (buffer.fill(exchange.body())) {
+            return buffer.toArray();
+        }
+        throw buffer.isTooLarge()
+                ? new Refusal(Refusal.Kind.TOO_LARGE,
+                        "The agent passes on bodies of at most 32 MiB: send it to a server")
+                : new Refusal(Refusal.Kind.OVERLOADED,
+                        "Other requests take all the memory that the agent has for them: try again");
+    }
+
+    private void count(Outcome outcome) {
+        Objects.requireNonNull(counters.get(outcome)).increment();
+    }
+}

@@ -1,0 +1,190 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.Troubled;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The servers, and which of them answer. One is used as long as it works. Each is probed by a thread of its own, so that no request waits
+ * for a server that is known to be away, and one that is back is used within a second. Thread-safe.
+ */
+public final class Servers implements Troubled, AutoCloseable {
+    private static final Outgoing PROBE = Outgoing.get("/actuator/health/readers", "", Duration.ofSeconds(2));
+    private static final Duration PAUSE_WHILE_UP = Duration.ofSeconds(2);
+    private static final Duration PAUSE_WHILE_AWAY = Duration.ofMillis(500);
+
+    /** Probes in a row without an answer before a server counts as silent: one may be a pause of its garbage collector. */
+    private static final int SILENT_AFTER = 2;
+
+    private static final Logger log = LoggerFactory.getLogger(Servers.class);
+
+    private final InstantSource clock;
+    private final List<Thread> probers;
+
+    // Guarded by this. The first server is asked first.
+    private final List<Upstream> order = new ArrayList<>();
+    private final Map<Upstream, String> away = new LinkedHashMap<>();
+    private @Nullable Instant allAwaySince;
+    private CountDownLatch back = new CountDownLatch(0);
+
+    /** Begins to probe. Until a probe fails, a server is taken to be there. */
+    public Servers(List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
+            ThreadFactory threads,
+            MeterRegistry meters) {
+        this.clock = clock;
+        addresses.forEach(address -> order.add(new Upstream(address, http)));
+        Collections.shuffle(order, random);
+        Gauge.builder("roster.agent.servers.reachable", () -> reachable().size())
+                .description("Servers that answer the agent")
+                .register(meters);
+        Gauge.builder("roster.agent.servers.away", this::awaySeconds).baseUnit("seconds")
+                .description("For how long no server has answered the agent").register(meters);
+        probers = order.stream().map(server -> threads.newThread(() -> keepProbing(server))).toList();
+        probers.forEach(Thread::start);
+    }
+
+    /**
+     * Asks one server after another, as long as that is safe. The reply is {@linkplain Reply#isUnavailable unavailable} if none does better.
+     *
+     * @throws Refusal if none has answered
+     */
+    Reply send(Outgoing request) throws Refusal {
+        Reply unavailable = null;
+        String failure = "";
+        for (Upstream server : reachable()) {
+            try {
+                Reply reply = server.send(request);
+                if (!reply.isUnavailable()) {
+                    return reply;
+                }
+                askLast(server);
+                if (!request.reads() && !reply.notDone()) {
+                    return reply;
+                }
+                unavailable = reply;
+            } catch (IOException e) {
+                failure = server + ": " + Upstream.reason(e);
+                askLast(server);
+                if (Upstream.wasNotReached(e)) {
+                    note(server, Upstream.reason(e));
+                } else if (!request.reads()) {
+                    throw new Refusal(Refusal.Kind.OUTCOME_UNKNOWN, "The agent has got no answer from " + failure);
+                } else if (e instanceof HttpTimeoutException) {
+                    break;
+                }
+            }
+        }
+        if (unavailable == null) {
+            throw new Refusal(Refusal.Kind.NO_SERVER,
+                    troubles().stream().findFirst().orElse("No server has answered: " + failure));
+        }
+        return unavailable;
+    }
+
+    /** Waits until a server answers probes; tells whether one does. */
+    boolean awaitAny(Duration patience) throws InterruptedException {
+        CountDownLatch latch;
+        synchronized (this) {
+            latch = back;
+        }
+        return latch.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private synchronized List<Upstream> reachable() {
+        return order.stream().filter(server -> !away.containsKey(server)).toList();
+    }
+
+    private synchronized void askLast(Upstream server) {
+        order.remove(server);
+        order.add(server);
+    }
+
+    private void keepProbing(Upstream server) {
+        int unanswered = 0;
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                try (Reply reply = server.send(PROBE)) {
+                    reply.body().transferTo(OutputStream.nullOutputStream());
+                    unanswered = 0;
+                    // Any other answer will do: the server may have its health on another port.
+                    note(server, reply.isUnavailable() ? "it answers " + reply.status() : null);
+                } catch (IOException e) {
+                    if (Thread.currentThread().isInterrupted()) {
+                        return;
+                    }
+                    unanswered++;
+                    if (Upstream.wasNotReached(e) || unanswered >= SILENT_AFTER) {
+                        note(server, Upstream.reason(e));
+                    }
+                    // A server that stops refuses connections, and still finishes its calls.
+                    if (unanswered >= SILENT_AFTER && e instanceof HttpTimeoutException) {
+                        server.cutCalls();
+                    }
+                }
+                Thread.sleep(unanswered == 0 && reachable().contains(server) ? PAUSE_WHILE_UP : PAUSE_WHILE_AWAY);
+            }
+        } catch (InterruptedException e) {
+            log.debug("{} is probed no more", server);
+        }
+    }
+
+    /** @param why it is away; null if it is there */
+    private synchronized void note(Upstream server, @Nullable String why) {
+        if (why == null) {
+            if (away.remove(server) != null) {
+                log.info("The server {} answers again", server);
+            }
+            allAwaySince = null;
+            back.countDown();
+        } else if (away.put(server, why) == null) {
+            log.warn("The server {} is away: {}", server, why);
+            askLast(server);
+            if (away.size() == order.size()) {
+                log.warn("No server answers. Lookups, configuration and DNS go on from the cache");
+                allAwaySince = clock.instant();
+                back = new CountDownLatch(1);
+            }
+        }
+    }
+
+    private synchronized long awaySeconds() {
+        return allAwaySince == null ? 0 : Duration.between(allAwaySince, clock.instant()).toSeconds();
+    }
+
+    @Override
+    public synchronized List<String> troubles() {
+        return allAwaySince == null
+                ? List.of()
+                : List.of("No server has answered since " + allAwaySince.truncatedTo(ChronoUnit.SECONDS) + ": "
+                        + away.entrySet().stream()
+                                .map(one -> one.getKey() + ": " + one.getValue()).collect(Collectors.joining("; ")));
+    }
+
+    @Override
+    public synchronized void close() {
+        probers.forEach(Thread::interrupt);
+        order.forEach(Upstream::cutCalls);
+    }
+}

@@ -1,0 +1,18 @@
+package dev.roster.server.agent.services;
+
+/** A definition cannot be used. The message says what is wrong, and what is expected. */
+final class DefinitionException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int line;
+
+    /** @param line from 1 */
+    DefinitionException(int line, String message) {
+        super(message);
+        this.line = line;
+    }
+
+    int line() {
+        return line;
+    }
+}

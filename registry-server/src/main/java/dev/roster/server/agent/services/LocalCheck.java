@@ -1,0 +1,25 @@
+package dev.roster.server.agent.services;
+
+import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckMethod.Schedule;
+import dev.roster.server.registry.Endpoint;
+import java.util.List;
+
+/** A check that the agent makes. */
+sealed interface LocalCheck {
+    CheckId id();
+
+    Schedule schedule();
+
+    /** A call by TCP, HTTP or gRPC, as a member would make it. */
+    record Call(CheckId id, Endpoint endpoint, CheckMethod.Call method) implements LocalCheck {
+        @Override
+        public Schedule schedule() {
+            return method.schedule();
+        }
+    }
+
+    /** A program with its arguments, run without a shell. */
+    record Command(CheckId id, List<String> command, Schedule schedule) implements LocalCheck {}
+}

@@ -1,0 +1,117 @@
+package dev.roster.server.agent.services;
+
+import dev.roster.client.RosterClient;
+import dev.roster.server.agent.Troubled;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.check.AddressPolicy;
+import dev.roster.server.registry.check.CallPolicy;
+import dev.roster.server.registry.check.Probe;
+import dev.roster.server.registry.check.Result;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** The instances that the agent keeps registered, from all sources. Closing it deregisters them. Thread-safe. */
+public final class Registrations implements Troubled, AutoCloseable {
+    /** Each has a thread, and one for each check. */
+    private static final int MAX_INSTANCES = 1000;
+
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+
+    /** The agent's own host is what it checks. The addresses at which clouds hand out credentials stay denied. */
+    private static final CallPolicy POLICY = new CallPolicy(
+            new AddressPolicy(List.of(), List.of("127.0.0.0/8", "::1/128")), true);
+
+    private final RosterClient client;
+    private final Probe probe;
+    private final LongSupplier nanos;
+    private final ThreadFactory threads;
+
+    // Guarded by this.
+    private final List<List<Definition>> sources = new ArrayList<>();
+    private final Map<InstanceKey, Keeper> keepers = new HashMap<>();
+    private final List<String> leftOut = new ArrayList<>();
+    private boolean closed;
+
+    /** Makes it, without instances. */
+    public Registrations(RosterClient client, Probe.Resolver resolver, LongSupplier nanos, ThreadFactory threads,
+            MeterRegistry meters) {
+        this.client = client;
+        this.probe = new Probe(POLICY, resolver, nanos);
+        this.nanos = nanos;
+        this.threads = threads;
+        Gauge.builder("roster.agent.instances", () -> all().stream().filter(Keeper::isRegistered).count())
+                .description("Instances that the agent has registered").register(meters);
+        Gauge.builder("roster.agent.checks.critical", () -> all().stream().mapToLong(Keeper::criticalChecks).sum())
+                .description("Local checks that are critical").register(meters);
+    }
+
+    /** Adds a source. Returns what it tells all its instances to, whenever they change. Of two with the same id, the earlier source's counts. */
+    synchronized Consumer<List<Definition>> source() {
+        int place = sources.size();
+        sources.add(List.of());
+        return definitions -> set(place, definitions);
+    }
+
+    private synchronized void set(int source, List<Definition> definitions) {
+        if (closed) {
+            return;
+        }
+        sources.set(source, definitions);
+        leftOut.clear();
+        Map<InstanceKey, Definition> wanted = new LinkedHashMap<>();
+        sources.stream().flatMap(List::stream).forEach(one -> {
+            if (wanted.size() >= MAX_INSTANCES) {
+                leftOut.add("The instance " + one.key() + " is left out: an agent registers at most " + MAX_INSTANCES);
+            } else if (wanted.putIfAbsent(one.key(), one) != null) {
+                leftOut.add("The instance " + one.key() + " is defined twice: give one of them another id");
+            }
+        });
+        keepers.entrySet().removeIf(kept -> !kept.getValue().want(wanted.get(kept.getKey())));
+        wanted.forEach((key, one) -> keepers.computeIfAbsent(key, _ -> new Keeper(one, client, this::make, threads)));
+    }
+
+    private Result make(LocalCheck check) throws InterruptedException {
+        return switch (check) {
+            case LocalCheck.Call call -> probe.call(call.endpoint(), call.method());
+            case LocalCheck.Command command -> CommandRun.run(command, threads);
+        };
+    }
+
+    private synchronized List<Keeper> all() {
+        return List.copyOf(keepers.values());
+    }
+
+    @Override
+    public synchronized List<String> troubles() {
+        return Stream.concat(leftOut.stream(),
+                keepers.values().stream().flatMap(keeper -> Stream.ofNullable(keeper.refusal()))).toList();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        List<Thread> running = all().stream().flatMap(keeper -> keeper.stop().stream()).toList();
+        long deadline = nanos.getAsLong() + STOP_WITHIN.toNanos();
+        try {
+            for (Thread thread : running) {
+                var _ = thread.join(Duration.ofNanos(deadline - nanos.getAsLong()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        running.forEach(Thread::interrupt);
+        probe.close();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.roster.server.agent.services;
+
+import dev.roster.server.registry.CheckMethod.Schedule;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.check.Result;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes a check at once and then again and again, on a thread of its own, whether or not a server is there to be told. */
+final class RunningCheck {
+    private static final Logger log = LoggerFactory.getLogger(RunningCheck.class);
+
+    private final LocalCheck check;
+    private final Thread thread;
+    private volatile @Nullable Result result;
+
+    /** Makes checks; waits for the result. */
+    interface Maker {
+        Result make(LocalCheck check) throws InterruptedException;
+    }
+
+    /** @param onChange is told each result that changes the status */
+    RunningCheck(LocalCheck check, Maker maker, Consumer<Result> onChange, ThreadFactory threads) {
+        this.check = check;
+        this.thread = threads.newThread(() -> run(maker, onChange));
+        thread.start();
+    }
+
+    /** Returns the result that counts, null while there is none. */
+    @Nullable
+    Result result() {
+        return result;
+    }
+
+    /** Ends it, with a command that runs. Returns its thread, to be waited for. */
+    Thread stop() {
+        thread.interrupt();
+        return thread;
+    }
+
+    private void run(Maker maker, Consumer<Result> onChange) {
+        Schedule schedule = check.schedule();
+        long passed = 0;
+        long failed = 0;
+        try {
+            while (true) {
+                Result next = maker.make(check);
+                if (Thread.interrupted()) {
+                    return;
+                }
+                passed = next.status() == CheckStatus.CRITICAL ? 0 : passed + 1;
+                failed = next.status() == CheckStatus.CRITICAL ? failed + 1 : 0;
+                Result before = result;
+                boolean same = before != null && before.status() == next.status();
+                // Before the first result the servers take it for critical, so that one failure only says why.
+                if (same || passed >= schedule.successes() || failed >= (before == null ? 1 : schedule.failures())) {
+                    result = next;
+                    if (!same) {
+                        onChange.accept(next);
+                    }
+                }
+                Thread.sleep(schedule.interval());
+            }
+        } catch (InterruptedException e) {
+            log.debug("The check {} is made no more", check.id());
+        }
+    }
+}

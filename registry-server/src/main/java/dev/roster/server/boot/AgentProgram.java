@@ -1,0 +1,245 @@
+package dev.roster.server.boot;
+
+import dev.roster.client.RosterClient;
+import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.dns.ServiceMirror;
+import dev.roster.server.agent.relay.Callers;
+import dev.roster.server.agent.relay.Listener;
+import dev.roster.server.agent.relay.Relay;
+import dev.roster.server.agent.relay.Servers;
+import dev.roster.server.agent.services.Containers;
+import dev.roster.server.agent.services.Defaults;
+import dev.roster.server.agent.services.DefinitionFolder;
+import dev.roster.server.agent.services.Registrations;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.dns.Askers;
+import dev.roster.server.protocol.dns.Forwarders;
+import dev.roster.server.protocol.dns.NameServer;
+import dev.roster.server.protocol.dns.Zone;
+import dev.roster.server.protocol.port.Connections;
+import dev.roster.server.protocol.port.Ports;
+import dev.roster.server.settings.AgentProperties;
+import dev.roster.server.settings.DnsProperties;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.settings.StartRefusedException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.Banner;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
+
+/**
+ * Puts the agent together. Spring Boot gives it the server's ways of settings, logs and failed starts, and no auto-configuration. It is no
+ * component, so a server never finds it.
+ */
+@EnableConfigurationProperties(AgentProperties.class)
+final class AgentProgram implements ApplicationRunner, DisposableBean {
+    private static final String USAGE = """
+            Usage: roster agent --roster.agent.servers=URL[,URL…] [--property=value …]
+
+            Serves the programs of this host on http://127.0.0.1:7400, also while the servers are away.
+
+              --roster.agent.token-file=FILE     the agent's own token, for what follows
+              --roster.agent.dns=true            answer DNS on port 8600
+              --roster.agent.services=FOLDER     register and check the instances that its files define
+              --roster.agent.docker-socket=FILE  register labelled containers
+              --roster.agent.files=FOLDER        render the files that it defines
+
+            Settings also come from roster.yaml and the environment (docs/operating/agent.md).""";
+
+    private static final int MAX_DNS_CONNECTIONS = 1024;
+    private static final long MAX_DNS_BYTES = 16 << 20;
+    private static final Logger log = LoggerFactory.getLogger("roster.start");
+
+    private final AgentProperties properties;
+    private final Environment environment;
+    private final InstantSource clock = InstantSource.system();
+    private final ThreadFactory threads = Thread.ofVirtual().name("agent-", 0).factory();
+    private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final List<Troubled> watched = new CopyOnWriteArrayList<>();
+
+    /** The one that was started last comes first. Guarded by this. */
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    AgentProgram(AgentProperties properties, Environment environment) {
+        this.properties = properties;
+        this.environment = environment;
+    }
+
+    static boolean isNamedBy(String[] arguments) {
+        return arguments.length > 0 && arguments[0].equals("agent");
+    }
+
+    /** Starts the agent, which runs until the process is ended. */
+    static void launch(String[] arguments) {
+        if (Arrays.stream(arguments).anyMatch(List.of("-h", "--help")::contains)) {
+            System.out.println(USAGE);
+            return;
+        }
+        // As an argument, since the server's defaults in roster.yaml would win over the builder.
+        builder().run(
+                Stream.concat(Stream.of("--spring.main.web-application-type=none"), Arrays.stream(arguments).skip(1))
+                        .toArray(String[]::new));
+        StartGarbage.dropSoon();
+    }
+
+    private static SpringApplicationBuilder builder() {
+        return new SpringApplicationBuilder(AgentProgram.class).listeners(new JsonLogs()).bannerMode(Banner.Mode.OFF)
+                .logStartupInfo(false)
+                .properties("spring.config.name=roster", "spring.main.keep-alive=true");
+    }
+
+    /** Ports come first: a second agent that is started by mistake must not register anything, and then deregister it. */
+    @Override
+    public synchronized void run(ApplicationArguments arguments) {
+        if (!arguments.getNonOptionArgs().isEmpty()) {
+            throw new StartRefusedException("The agent takes no argument without a name.",
+                    "Give settings as --name=value; --help lists them.");
+        }
+        AgentSurroundings host = new AgentSurroundings(properties);
+        new JvmMemoryMetrics().bindTo(meters);
+        new UptimeMetrics().bindTo(meters);
+        Gauge.builder("roster.agent.troubles", () -> troubles().size()).description("What the agent's health lists")
+                .register(meters);
+        int port = serveApi(host);
+        if (properties.dns()) {
+            serveDns(host);
+        }
+        if (properties.services() != null || properties.dockerSocket() != null) {
+            register(host);
+        }
+        log.info("The agent serves http://{} for the servers {}",
+                NetUtil.toSocketAddressString(properties.address().getHostAddress(), port),
+                properties.servers());
+    }
+
+    private int serveApi(AgentSurroundings host) {
+        AnswerCache cache = start(host.cache("answers", meters));
+        Servers servers = start(new Servers(properties.servers(), host.http(), clock, new Random(), threads, meters));
+        Callers callers = new Callers(servers, cache, clock);
+        Relay relay = new Relay(servers, cache, callers, host::anonymousAuthorization, meters);
+        try {
+            Listener listener = start(
+                    new Listener(new InetSocketAddress(properties.address(), properties.port()), relay, this::troubles,
+                            meters::scrape, task -> threads.newThread(task).start()));
+            start(new Ticker("agent-cache", cache::flush, Duration.ofSeconds(2)));
+            start(new Ticker("agent-tokens", callers::check, Duration.ofSeconds(1)));
+            return listener.port();
+        } catch (IOException e) {
+            throw cannotListen("roster.agent.port", properties.port(), e);
+        }
+    }
+
+    private void serveDns(AgentSurroundings host) {
+        ProtocolProperties protocols = ProtocolProperties.of(environment);
+        DnsProperties dns = protocols.dns();
+        ServiceMirror mirror = start(
+                new ServiceMirror(host.client("dns", dns.namespace()), dns.caller(), host.cache("dns", meters),
+                        () -> new Holder(host.ownAuthorization()), clock, meters));
+        InetAddress address = properties.address();
+        Zone zone = new Zone(dns.rules(protocols.consul().datacenter()), mirror::snapshot,
+                () -> Optional.of(address).filter(own -> !own.isAnyLocalAddress()).map(InetAddress::getHostAddress),
+                ThreadLocalRandom::current);
+        NameServer server = new NameServer(zone, Forwarders.at(dns.forwarderSockets()),
+                new Askers(dns.ranges(), dns.udpRate(), System::nanoTime),
+                failure -> log.debug("A query has failed", failure), meters);
+        Connections connections = new Connections(MAX_DNS_CONNECTIONS, MAX_DNS_BYTES, meters);
+        Ports ports = start(new Ports(connections, null, 1, new DefaultThreadFactory("dns", true)));
+        try {
+            ports.open(Protocol.DNS,
+                    new Ports.Address(new InetSocketAddress(address, dns.port()), URI.create("dns://localhost:0")),
+                    List.of(server.routes()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw cannotListen("roster.protocol.dns.port", dns.port(), e);
+        }
+        start(new Ticker("agent-dns", () -> {
+            connections.relieve();
+            mirror.look();
+        }, ServiceMirror.LOOK_EVERY));
+        log.info("The agent answers DNS on port {}", ports.url(Protocol.DNS).orElseThrow().getPort());
+    }
+
+    private void register(AgentSurroundings host) {
+        Defaults defaults = new Defaults(new NamespaceName(properties.namespace()), host.host());
+        log.info("The agent registers instances at {} (roster.agent.host)", defaults.host());
+        RosterClient client = start(host.client("instances", properties.namespace()));
+        Registrations registrations = start(
+                new Registrations(client, InetAddress::getAllByName, System::nanoTime, threads, meters));
+        String services = properties.services();
+        if (services != null) {
+            DefinitionFolder folder = new DefinitionFolder(AgentSurroundings.folder("services", services), defaults,
+                    registrations);
+            watched.add(folder);
+            start(new Ticker("agent-services", folder::look, DefinitionFolder.LOOK_EVERY));
+        }
+        String socket = properties.dockerSocket();
+        if (socket != null) {
+            start(new Containers(Path.of(socket.replaceFirst("^unix://", "")), defaults, registrations, clock,
+                    threads));
+        }
+    }
+
+    private StartRefusedException cannotListen(String setting, int port, Exception cause) {
+        return new StartRefusedException(
+                "The agent cannot listen on %s, port %d: %s.".formatted(properties.address().getHostAddress(), port,
+                        NestedExceptionUtils.getMostSpecificCause(cause).getMessage()),
+                "Stop what listens there, which may be a server or another agent. Or set " + setting
+                        + " to a free port.");
+    }
+
+    private <T extends AutoCloseable> T start(T part) {
+        started.push(part);
+        if (part instanceof Troubled troubled) {
+            watched.add(troubled);
+        }
+        return part;
+    }
+
+    private List<String> troubles() {
+        return watched.stream().flatMap(part -> part.troubles().stream()).toList();
+    }
+
+    @Override
+    public synchronized void destroy() {
+        while (!started.isEmpty()) {
+            try {
+                started.pop().close();
+            } catch (Exception e) {
+                // The edge of the stop: the other parts have theirs to do.
+                log.warn("A part of the agent has not stopped in order", e);
+            }
+        }
+    }
+}

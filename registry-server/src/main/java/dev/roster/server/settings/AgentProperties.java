@@ -1,0 +1,87 @@
+package dev.roster.server.settings;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.Endpoint;
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * The agent. A server reads none of this.
+ *
+ * @param servers Addresses of the servers, such as {@code https://roster-1:7400}. The agent needs at least one.
+ * @param caFile Certificates in PEM of the authorities that the agent trusts with the servers; by default those that the JDK trusts.
+ * @param address Address on which the agent listens, for HTTP and DNS.
+ * @param port Port on which the agent serves the API; 0 takes any that is free.
+ * @param tokenFile File with the agent's own token, for DNS, registration and rendered files. It is never used for a caller.
+ * @param anonymousTokenFile File with the token that the agent adds to requests from this host that have no credentials.
+ * @param namespace Namespace of the agent's definitions, containers and templates, where they name none.
+ * @param host Address or name by which other machines reach the instances that the agent registers. By default the address from which it
+ *     reaches the servers.
+ * @param dns Whether the agent answers DNS, as the settings below {@code roster.protocol.dns} say.
+ * @param services Folder with definitions of the instances that the agent registers.
+ * @param dockerSocket Unix socket of the Docker engine whose labelled containers the agent registers.
+ * @param files Folder with definitions of the files that the agent renders.
+ */
+@ConfigurationProperties(prefix = "roster.agent", ignoreUnknownFields = false)
+public record AgentProperties(@DefaultValue List<URI> servers, @Nullable String caFile,
+        @DefaultValue("127.0.0.1") InetAddress address,
+        @DefaultValue("7400") int port, @Nullable String tokenFile, @Nullable String anonymousTokenFile,
+        @DefaultValue("default") String namespace, @Nullable String host, @DefaultValue("false") boolean dns,
+        @Nullable String services,
+        @Nullable String dockerSocket, @Nullable String files, @DefaultValue Cache cache) {
+
+    private static final int MAX_PORT = 65_535;
+
+    public AgentProperties {
+        servers = servers.stream().map(AgentProperties::checked).distinct().toList();
+        if (port < 0 || port > MAX_PORT) {
+            throw new IllegalArgumentException("port is " + port + ", expected 0 to " + MAX_PORT);
+        }
+        try {
+            var _ = new NamespaceName(namespace);
+            if (host != null) {
+                var _ = new Endpoint(host, MAX_PORT, false, Map.of());
+            }
+        } catch (InvalidArgumentException e) {
+            // Without its cause, since the report of a failed start shows only the innermost one.
+            throw new IllegalArgumentException(e.field() + " is " + e.value() + ", expected " + e.expected());
+        }
+    }
+
+    private static URI checked(URI server) {
+        if (!List.of("http", "https").contains(String.valueOf(server.getScheme())) || server.getHost() == null
+                || server.getUserInfo() != null || server.getQuery() != null || server.getFragment() != null) {
+            throw new IllegalArgumentException("servers has " + server.toString().replaceFirst("[^/]*@", "***@")
+                    + ", expected a URL without credentials, such as https://roster-1:7400");
+        }
+        return URI.create(server.toString().replaceFirst("/+$", ""));
+    }
+
+    /**
+     * What the agent keeps for the time when the servers are away.
+     *
+     * @param directory Folder in which the agent's cache outlives a restart. Each agent needs its own.
+     * @param maxSize Most that the agent's cache takes, in memory and on disk alike, from 1 MB to 1 GB. DNS may take as much again.
+     * @param maxAge How long the agent keeps an answer after a server has last confirmed it; 1 minute or more.
+     */
+    public record Cache(@DefaultValue("./agent-cache") String directory, @DefaultValue("32MB") DataSize maxSize,
+            @DefaultValue("3d") Duration maxAge) {
+        public Cache {
+            if (maxSize.compareTo(DataSize.ofMegabytes(1)) < 0 || maxSize.compareTo(DataSize.ofGigabytes(1)) > 0) {
+                throw new IllegalArgumentException("max-size is " + maxSize + ", expected 1MB to 1GB");
+            }
+            if (maxAge.compareTo(Duration.ofMinutes(1)) < 0) {
+                throw new IllegalArgumentException(
+                        "max-age is " + maxAge.toSeconds() + "s, expected 1m or more, such as 3d");
+            }
+        }
+    }
+}
