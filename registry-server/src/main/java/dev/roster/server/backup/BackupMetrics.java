@@ -18,10 +18,11 @@ public final class BackupMetrics {
     public BackupMetrics(MeterRegistry meters) {
         verified = runs("verified", meters);
         failed = runs("failed", meters);
-        gauge("roster.backup.overdue", known -> known.overdue().toSeconds()).baseUnit("seconds")
+        Gauge.builder("roster.backup.overdue", reading(known -> known.overdue().toSeconds())).baseUnit("seconds")
                 .description("For how long a verified backup has been owed by the schedule").register(meters);
         for (Condition condition : Condition.values()) {
-            gauge("roster.backup.kept", known -> known.own().stock().count(condition)).tag("state", condition.label())
+            Gauge.builder("roster.backup.kept", reading(known -> known.own().stock().count(condition)))
+                    .tag("state", condition.label())
                     .description("Backups of this cluster in the storage").register(meters);
         }
     }
@@ -31,11 +32,11 @@ public final class BackupMetrics {
                 .description("Attempts of this member to take a backup into the storage").register(meters);
     }
 
-    private Gauge.Builder<Supplier<Number>> gauge(String name, ToLongFunction<BackupKeeper> value) {
-        return Gauge.builder(name, () -> {
+    private Supplier<Number> reading(ToLongFunction<BackupKeeper> value) {
+        return () -> {
             BackupKeeper known = keeper;
             return known == null ? 0 : value.applyAsLong(known);
-        });
+        };
     }
 
     /** Shows from now on what a keeper knows. */
