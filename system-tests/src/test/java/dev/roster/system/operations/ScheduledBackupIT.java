@@ -36,15 +36,16 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * From a schedule to a bucket, and from there to a new server. The server reaches the bucket by its own name over TLS with a session
- * token, and commands by its path. With {@code -Droster.backup.long=true} there are three members, whose leader is killed, and the
- * storage is away for a while.
+ * From a schedule to a bucket, and back into a file. The server reaches the bucket by its own name over TLS with a session token, and
+ * commands by its path. With {@code -Droster.backup.long=true} there are three members, whose leader is killed, the storage is away for
+ * a while, and a new server begins with the file.
  */
 class ScheduledBackupIT {
     private static final boolean LONG = Boolean.getBoolean("roster.backup.long");
@@ -74,13 +75,14 @@ class ScheduledBackupIT {
     }
 
     @Test
-    void bringsAllThatWasAcknowledgedBackFromTheBucket() throws Exception {
+    void keepsVerifiedBackupsInABucketAndGetsTheNewestBack() throws Exception {
         start();
         Thread writer = Thread.ofPlatform().daemon().start(this::write);
         try {
             await("writes are acknowledged").atMost(PATIENCE).until(() -> !acknowledged.isEmpty());
             keepsTheNewestThree();
             noticesDamage();
+            showsThemInTheConsole();
             if (LONG) {
                 goesOnWithAnotherLeader();
                 outlastsADeadStorage();
@@ -99,7 +101,11 @@ class ScheduledBackupIT {
         cluster.close();
         cluster = null;
 
-        restoresTheNewest(token);
+        long revision = fetchNewest();
+        assertThat(acknowledged.values()).anyMatch(written -> written <= revision);
+        if (LONG) {
+            beginsANewServer(token, revision);
+        }
     }
 
     private void start() throws Exception {
@@ -178,6 +184,15 @@ class ScheduledBackupIT {
         awaitStatus("a sound one follows", status -> !damaged.contains(status.backups().getFirst().name()));
     }
 
+    private void showsThemInTheConsole() throws Exception {
+        RosterProcess asked = cluster.members().getLast();
+        try (ConsoleVisitor admin = new ConsoleVisitor(asked.address(), SSLContext.getDefault())) {
+            admin.signIn("admin", cluster.adminPassword());
+
+            assertThat(admin.open("/console/cluster").body()).contains(PLACE, "The newest 3", "Verified", "roster-2");
+        }
+    }
+
     private void damage(String name) {
         try (FileChannel file = FileChannel.open(objects.resolve(name), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap("rot".getBytes(StandardCharsets.US_ASCII)), file.size() / 2);
@@ -233,11 +248,15 @@ class ScheduledBackupIT {
                         "--s3-credentials-file=credentials"), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    private void restoresTheNewest(String token) {
+    /** Returns its revision. */
+    private long fetchNewest() {
         ServerCommand fetch = backups("fetch", "newest.backup", "--from=" + PLACE);
         Matcher said = Pattern.compile("revision (\\d+)").matcher(fetch.output());
         assertThat(fetch.exitCode() == 0 && said.find()).as(fetch.output()).isTrue();
-        long revision = Long.parseLong(said.group(1));
+        return Long.parseLong(said.group(1));
+    }
+
+    private void beginsANewServer(String token, long revision) {
         ServerCommand restore = ServerCommand.run(folder, "restore", "newest.backup");
         assertThat(restore.exitCode()).as(restore.output()).isZero();
 
@@ -245,7 +264,6 @@ class ScheduledBackupIT {
                 .awaitReady();
                 RosterClient client = RosterClient.builder().address(restored.address().toString())
                         .credentials(Credentials.token(token)).build()) {
-            assertThat(acknowledged.values()).anyMatch(written -> written <= revision);
             acknowledged.forEach((key, written) -> assertThat(client.keys().find(key).map(KeyEntry::value)).as(key)
                     .isEqualTo(written <= revision ? Optional.of(key) : Optional.empty()));
         }
