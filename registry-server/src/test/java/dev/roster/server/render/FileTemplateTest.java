@@ -87,6 +87,13 @@ class FileTemplateTest {
     }
 
     @Test
+    void aValueCannotEndItsQuoteForNginx() throws Exception {
+        inputs.withKey("k", "a\\\"; return 200");
+
+        assertThat(render(Syntax.NGINX, "${quote(key('k'))}")).isEqualTo("\"a\\\\\\\"; return 200\"");
+    }
+
+    @Test
     void yamlReadsWhatIsQuotedAsItWas() throws Exception {
         inputs.withKey("k", "a\nadmin: \"true\"");
 
