@@ -8,6 +8,7 @@ import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.discovery.ClusterMembers;
+import dev.roster.server.discovery.UrlDiscovery;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
@@ -80,11 +81,10 @@ class StoreConfiguration {
 
     @Bean
     AtomixReplicator replicator(RosterProperties properties, DataDirectory data, Readmission readmission,
-            MeterRegistry meters,
-            InstantSource clock, SecureRandom random,
+            UrlDiscovery urls, MeterRegistry meters, InstantSource clock, SecureRandom random,
             @Value("${spring.application.version:#{null}}") @Nullable String version) {
         RosterProperties.Cluster cluster = properties.cluster();
-        ClusterMembers members = ClusterMembers.of(cluster, data.path());
+        ClusterMembers members = ClusterMembers.of(cluster, data.path(), urls);
         RaftConfig config = new RaftConfig(cluster.member(), members.all(), cluster.bindAddress().getHostAddress(),
                 data.path(), cluster.electionTimeout(), cluster.heartbeatInterval(), cluster.commandTimeout(),
                 new MemberTrust(clock, random, meters).establish(cluster, members.self()),

@@ -10,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members with which this one starts: those that the properties list, or those that are found in DNS. The latter are
- * noted in the data directory, and are the same ever after: a record that is missing because its member is down must keep
+ * The members with which this one starts: those that the properties list, or those that are found in DNS or at a discovery
+ * URL. The latter are noted in the data directory, and are the same ever after: a record that is missing because its member is down must keep
  * nobody from starting, and must never make a smaller cluster of the rest.
  *
  * @param self this member
@@ -29,12 +30,16 @@ public record ClusterMembers(MemberAddress self, List<MemberAddress> all) {
     static final String FILE = "members-found";
 
     /** Returns them, if need be after they have been found. */
-    public static ClusterMembers of(RosterProperties.Cluster cluster, Path data) {
-        return of(cluster, data,
-                new MemberDiscovery(new DnsSrvLookup(null), System::nanoTime, Thread::sleep));
+    public static ClusterMembers of(RosterProperties.Cluster cluster, Path data, UrlDiscovery urls) {
+        return of(cluster, data, source -> switch (source) {
+            case MemberSource.Dns dns -> new MemberDiscovery(new DnsSrvLookup(null), System::nanoTime, Thread::sleep)
+                    .await(dns, cluster.member(), cluster.expectedMembers());
+            case MemberSource.Url url -> urls.await(url, cluster);
+        });
     }
 
-    public static ClusterMembers of(RosterProperties.Cluster cluster, Path data, MemberDiscovery discovery) {
+    static ClusterMembers of(RosterProperties.Cluster cluster, Path data,
+            Function<MemberSource, List<MemberAddress>> discovery) {
         MemberSource source = cluster.membersFrom();
         List<MemberAddress> all = source == null
                 ? cluster.namedMembers()
@@ -45,14 +50,14 @@ public record ClusterMembers(MemberAddress self, List<MemberAddress> all) {
     }
 
     private static List<MemberAddress> found(MemberSource source, RosterProperties.Cluster cluster, Path file,
-            MemberDiscovery discovery) {
+            Function<MemberSource, List<MemberAddress>> discovery) {
         try {
             List<MemberAddress> noted = read(file, source, cluster.member());
             if (noted != null) {
                 log.info("The members are {}, as they were found in {} before (noted in {})", noted, source, file);
                 return noted;
             }
-            List<MemberAddress> found = discovery.await(source, cluster.member(), cluster.expectedMembers());
+            List<MemberAddress> found = discovery.apply(source);
             write(file, source, found);
             log.info("The members are {}, found in {}", found, source);
             return found;

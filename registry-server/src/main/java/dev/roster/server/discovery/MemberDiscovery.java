@@ -29,17 +29,11 @@ final class MemberDiscovery {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** More members than anybody runs: a list that is longer belongs to something else. */
-    private static final int MAX_MEMBERS = 99;
+    static final int MAX_MEMBERS = 99;
 
     private final SrvLookup dns;
     private final LongSupplier nanoTime;
     private final Pause pause;
-
-    /** Lets time pass. */
-    @FunctionalInterface
-    interface Pause {
-        void sleep(Duration duration) throws InterruptedException;
-    }
 
     /** Records that are no cluster, or not yet. */
     private static final class NotThere extends Exception {
@@ -64,7 +58,7 @@ final class MemberDiscovery {
      * @return all members, ordered by name
      * @throws StartRefusedException if they have not been found in time, or the thread is interrupted
      */
-    List<MemberAddress> await(MemberSource source, String self, @Nullable Integer expected) {
+    List<MemberAddress> await(MemberSource.Dns source, String self, @Nullable Integer expected) {
         long deadline = nanoTime.getAsLong() + LIMIT.toNanos();
         List<MemberAddress> before = List.of();
         String problem = "";
@@ -92,7 +86,7 @@ final class MemberDiscovery {
         }
     }
 
-    private void sleep(MemberSource source, String problem) {
+    private void sleep(MemberSource.Dns source, String problem) {
         try {
             pause.sleep(PAUSE);
         } catch (InterruptedException e) {
@@ -101,14 +95,14 @@ final class MemberDiscovery {
         }
     }
 
-    private static StartRefusedException refused(MemberSource source, String problem) {
+    private static StartRefusedException refused(MemberSource.Dns source, String problem) {
         return new StartRefusedException(
                 "The members could not be found in " + source + " (roster.cluster.members-from): " + problem + ".",
                 "Make one SRV record for each member, whose target begins with the member's name"
                         + " (docs/operating/cluster.md), or list them in roster.cluster.members.");
     }
 
-    private List<MemberAddress> find(MemberSource source, String self, @Nullable Integer expected)
+    private List<MemberAddress> find(MemberSource.Dns source, String self, @Nullable Integer expected)
             throws IOException, NotThere {
         List<SrvLookup.Srv> records = dns.find(source.name());
         if (records.size() > MAX_MEMBERS) {

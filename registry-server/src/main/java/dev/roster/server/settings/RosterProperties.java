@@ -107,7 +107,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param member Name of this member, unique in the cluster and the same for its whole life.
      * @param members All members, this one included, each as {@code name=host:port}. Without, the member is on its own.
      * @param membersFrom Where the members are looked up at the first start, instead of a list of them:
-     *     {@code dns-srv:} and the name of SRV records, such as {@code dns-srv:_roster._tcp.example.org}.
+     *     {@code dns-srv:} and the name of SRV records, such as {@code dns-srv:_roster._tcp.example.org}, or a discovery URL
+     *     of another Roster or of etcd v2.
      * @param expectedMembers How many members have to be found before this one starts.
      * @param bindAddress Address on which this member listens for the others. Beyond loopback TLS is needed.
      * @param port Port on which this member listens for the others.

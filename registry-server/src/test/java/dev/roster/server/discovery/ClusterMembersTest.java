@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.discovery.SrvLookup.Srv;
+import dev.roster.server.settings.MemberSource;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
@@ -33,10 +34,12 @@ class ClusterMembersTest {
     private ClusterMembers members(Map<String, String> settings) {
         RosterProperties.Cluster cluster = new Binder(new MapConfigurationPropertySource(new HashMap<>(settings)))
                 .bindOrCreate("roster", RosterProperties.class).cluster();
-        return ClusterMembers.of(cluster, data, new MemberDiscovery(_ -> {
+        MemberDiscovery dns = new MemberDiscovery(_ -> {
             lookUps++;
             return records;
-        }, () -> nanos, pause -> nanos += pause.toNanos()));
+        }, () -> nanos, pause -> nanos += pause.toNanos());
+        return ClusterMembers.of(cluster, data,
+                source -> dns.await((MemberSource.Dns) source, cluster.member(), cluster.expectedMembers()));
     }
 
     @Test

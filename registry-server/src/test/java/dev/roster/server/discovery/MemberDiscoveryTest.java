@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records that come one by one, on a clock of the test's own. */
 class MemberDiscoveryTest {
-    private static final MemberSource SOURCE = new MemberSource("_roster._tcp.example.org");
+    private static final MemberSource.Dns SOURCE = new MemberSource.Dns("_roster._tcp.example.org");
     private static final Srv A = new Srv("a.example.org.", 7401);
     private static final Srv B = new Srv("b.example.org", 7402);
     private static final Srv C = new Srv("c.example.org.", 7403);

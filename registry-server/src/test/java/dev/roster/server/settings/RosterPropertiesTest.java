@@ -67,7 +67,7 @@ class RosterPropertiesTest {
                 "confidential"))
                 .cluster();
 
-        assertThat(cluster.membersFrom()).isEqualTo(new MemberSource("_roster._tcp.example.org"))
+        assertThat(cluster.membersFrom()).isEqualTo(new MemberSource.Dns("_roster._tcp.example.org"))
                 .hasToString("dns-srv:_roster._tcp.example.org");
         assertThat(cluster.expectedMembers()).isEqualTo(3);
         assertThat(cluster.joinTokenFile()).isEqualTo(Path.of("/etc/roster/join-token"));
@@ -95,7 +95,8 @@ class RosterPropertiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "_roster._tcp.example.org", "dns-srv:", "dns-srv:localhost", "dns-srv:a..b",
-            "dns-srv:ldap://a.b", "dns-srv:a b.c", "dns:a.b"})
+            "dns-srv:ldap://a.b", "dns-srv:a b.c", "dns:a.b", "https://etcd", "https://etcd/a?b", "https://etcd/a/../b",
+            "ftp://etcd/a"})
     void refusesOtherPlacesToFindMembers(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> MemberSource.valueOf(text))
                 .withMessageContaining("'" + text + "'").withMessageContaining("dns-srv:_roster._tcp.example.org");
