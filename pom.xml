@@ -93,6 +93,7 @@
         <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
         <nullaway.version>0.14.4</nullaway.version>
         <pcollections.version>5.0.0</pcollections.version>
+        <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
         <!-- Not newer than the protobuf-java that Boot manages. -->
@@ -392,6 +393,11 @@
                 <groupId>com.standardwebhooks</groupId>
                 <artifactId>standardwebhooks</artifactId>
                 <version>${standardwebhooks.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry.proto</groupId>
+                <artifactId>opentelemetry-proto</artifactId>
+                <version>${opentelemetry-proto.version}</version>
             </dependency>
             <!-- Namespaces that follow Git (docs/internals/decisions/0025-git.md). sshd-osgi holds sshd-core and sshd-common. -->
             <dependency>

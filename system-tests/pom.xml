@@ -529,6 +529,11 @@
             <artifactId>protobuf-java</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.opentelemetry.proto</groupId>
+            <artifactId>opentelemetry-proto</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

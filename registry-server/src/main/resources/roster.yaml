@@ -90,6 +90,8 @@ logging:
     # They tell of every connection to a Git repository. Why a fetch has failed is logged once.
     org.apache.sshd: error
     org.eclipse.jgit: error
+    # It tells of every export that fails. That the collector takes no traces is logged once.
+    io.opentelemetry: "off"
     # Whoever reaches the port of a foreign protocol could fill the log with stack traces of what they have sent.
     io.grpc.netty.NettyServerTransport.connections: warn
     io.grpc.netty.NettyServerHandler: error

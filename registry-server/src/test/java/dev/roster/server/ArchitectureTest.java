@@ -252,6 +252,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyTracingKnowsOpenTelemetry() {
+        check(classes().that().resideInAPackage(in("tracing")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("tracing"), in("store"), in("argument"), in("security"),
+                        in("cluster"), in("config.."), "javax.net.ssl..", "org.eclipse.jetty..", "io.opentelemetry..",
+                        "io.micrometer.core.."))
+                .because("it looks at requests, commits and readers from outside"));
+        check(noClasses().that().resideOutsideOfPackage(in("tracing")).should().dependOnClassesThat()
+                .resideInAPackage("io.opentelemetry..").because("a server that does not trace loads none of it"));
+    }
+
+    @Test
     void outletsOfTheAuditLogKnowSecurityAlone() {
         check(classes().that().resideInAPackage(in("outlet")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("outlet"), in("security"), in("security.audit"), "javax.net.ssl..",

@@ -27,12 +27,15 @@ import dev.roster.server.store.raft.RaftConfig;
 import dev.roster.server.store.state.ReplicatedStore;
 import dev.roster.server.store.state.Replicator;
 import dev.roster.server.store.state.StateMachine;
+import dev.roster.server.tracing.Commits;
+import dev.roster.server.tracing.TracedStore;
 import dev.roster.server.trust.MemberTrust;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -169,8 +172,10 @@ class StoreConfiguration {
     }
 
     @Bean
-    Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, AuditWriter audit) {
-        return new AuditedStore(new ReplicatedStore(replicator, watchExecutor), audit);
+    Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, AuditWriter audit,
+            Optional<Commits> traced) {
+        Store store = new AuditedStore(new ReplicatedStore(replicator, watchExecutor), audit);
+        return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }
 
     @Bean

@@ -10,6 +10,8 @@ import dev.roster.server.security.Quotas;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.tracing.Commits;
+import dev.roster.server.tracing.TracedRequests;
 import dev.roster.server.web.ApiSecurity;
 import dev.roster.server.web.BodyBudget;
 import dev.roster.server.web.ConcurrencyLimits;
@@ -19,6 +21,7 @@ import dev.roster.server.web.Shortcuts;
 import dev.roster.server.web.StrictJson;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
@@ -130,14 +133,17 @@ class WebConfiguration {
     @Bean
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> jettyHandlers(ObjectProvider<Shortcuts> shortcuts,
             ObjectProvider<MeterRegistry> meters, RosterProperties properties, ServerProperties settings,
-            Environment environment) {
+            Environment environment, Optional<Commits> traced) {
         boolean isPlain = !StringUtils.hasText(settings.getServlet().getContextPath())
                 && Stream.of("server.forward-headers-strategy", "server.request.header.forwarded.strategy")
                         .map(environment::getProperty).noneMatch("framework"::equalsIgnoreCase);
         Predicate<String> servedHost = properties.security().enabled() ? _ -> true : ApiSecurity.localNames()::contains;
-        return factory -> factory.addServerCustomizers(server -> server.setHandler(new BodyPace(
-                new ShortcutHandler(server.getHandler(), SingletonSupplier.of(shortcuts::getObject),
-                        SingletonSupplier.of(meters::getObject), isPlain ? servedHost : _ -> false),
-                Runtime.getRuntime().availableProcessors())));
+        return factory -> factory.addServerCustomizers(server -> {
+            server.setHandler(new BodyPace(
+                    new ShortcutHandler(server.getHandler(), SingletonSupplier.of(shortcuts::getObject),
+                            SingletonSupplier.of(meters::getObject), isPlain ? servedHost : _ -> false),
+                    Runtime.getRuntime().availableProcessors()));
+            traced.ifPresent(commits -> server.setHandler(new TracedRequests(server.getHandler(), commits)));
+        });
     }
 }

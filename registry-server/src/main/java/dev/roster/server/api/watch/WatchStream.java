@@ -79,11 +79,15 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         /** Gives its memory back, when it has been sent or never will be. */
         private final Runnable gone;
 
-        Pending(byte[] event, Set<ItemKey> items) {
-            this(event, items, () -> {});
+        /** The revision whose change of items it tells, 0 if it tells of none. */
+        private final long published;
+
+        Pending(byte[] event, Set<ItemKey> items, long published) {
+            this(event, items, published, () -> {});
         }
 
-        Pending(byte[] event, Set<ItemKey> items, Runnable gone) {
+        Pending(byte[] event, Set<ItemKey> items, long published, Runnable gone) {
+            this.published = published;
             this.gone = gone;
             this.event = event;
             this.items = items;
@@ -144,7 +148,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
 
     /** Adds an event, with which those that are held go out; when too many wait, ends the stream instead. */
     void add(byte[] event) {
-        add(new Pending(event, Set.of()), Duration.ZERO);
+        add(new Pending(event, Set.of(), 0), Duration.ZERO);
     }
 
     private void add(Pending event, Duration delay) {
@@ -210,15 +214,19 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         byte[] event = encoder.change(change, access);
         if (change.services().isEmpty() && change.instances().isEmpty()) {
             Set<ItemKey> items = change.items().stream().map(ItemStatus::item).collect(Collectors.toUnmodifiableSet());
-            add(new Pending(event, items), streams.delay());
+            add(new Pending(event, items, published(change)), streams.delay());
         } else {
-            add(event);
+            add(new Pending(event, Set.of(), published(change)), Duration.ZERO);
         }
+    }
+
+    private static long published(Change change) {
+        return change.items().isEmpty() ? 0 : change.revision();
     }
 
     /** Offers a change as {@link #offer(byte[], AnswerBudget)} does an event. */
     boolean offer(Change change, AnswerBudget budget) {
-        return offer(encoder.change(change, access), budget);
+        return offer(encoder.change(change, access), published(change), budget);
     }
 
     /**
@@ -228,12 +236,16 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
      * @throws dev.roster.server.web.ProblemException if it is large, and there is no memory for it
      */
     boolean offer(byte[] event, AnswerBudget budget) {
+        return offer(event, 0, budget);
+    }
+
+    private boolean offer(byte[] event, long published, AnswerBudget budget) {
         synchronized (pending) {
             if (!pending.isEmpty() && pendingBytes + event.length > AnswerBudget.SMALL_BYTES) {
                 return false;
             }
         }
-        Pending offered = new Pending(event, Set.of(), budget.take(reader, event.length));
+        Pending offered = new Pending(event, Set.of(), published, budget.take(reader, event.length));
         if (!enqueue(offered, Duration.ZERO)) {
             offered.gone.run();
             return false;
@@ -392,6 +404,9 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
             if (writing != null) {
                 output.write(writing.event);
                 unflushed = true;
+                if (writing.published != 0) {
+                    streams.sent(writing.published);
+                }
             } else if (unflushed) {
                 unflushed = false;
                 output.flush();

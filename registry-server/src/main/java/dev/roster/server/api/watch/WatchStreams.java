@@ -1,5 +1,6 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.server.config.delivery.DeliveryObserver;
 import dev.roster.server.web.CallerQuota;
 import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemException;
@@ -11,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,6 +23,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
@@ -49,6 +52,7 @@ final class WatchStreams implements SmartLifecycle {
     private volatile @Nullable ScheduledFuture<?> ticks;
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
+    private volatile @Nullable DeliveryObserver observer;
 
     WatchStreams(WatchLimits limits, ConcurrencyLimits concurrency, EventEncoder encoder, InstantSource clock,
             ScheduledExecutorService ticker,
@@ -117,6 +121,19 @@ final class WatchStreams implements SmartLifecycle {
         } catch (RejectedExecutionException e) {
             log.debug("The server stops, and with it the stream", e);
             stream.end();
+        }
+    }
+
+    @Autowired
+    void observe(Optional<DeliveryObserver> next) {
+        observer = next.orElse(null);
+    }
+
+    /** Notes that a stream has handed the items that a revision changed to its connection. */
+    void sent(long revision) {
+        DeliveryObserver told = observer;
+        if (told != null) {
+            told.sent(revision);
         }
     }
 

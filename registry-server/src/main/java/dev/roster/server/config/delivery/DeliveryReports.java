@@ -87,6 +87,7 @@ public final class DeliveryReports {
     private int errorCharacters;
     private long second;
     private int ofSecond;
+    private volatile @Nullable DeliveryObserver observer;
 
     /** Items of which something else is reported than other members were told. Guarded by {@link #reports}. */
     private final Set<ItemKey> changed = new LinkedHashSet<>();
@@ -125,6 +126,7 @@ public final class DeliveryReports {
     public boolean add(Caller caller, ClientReport report) {
         requireReadable(caller, report);
         Instant now = clock.instant();
+        Kept before;
         synchronized (reports) {
             if (!isWithinRate(now)) {
                 refused.increment();
@@ -133,7 +135,7 @@ public final class DeliveryReports {
             received.increment();
             dropOld(now);
             Reporter reporter = new Reporter(report.namespace(), report.client());
-            Kept before = reports.remove(reporter);
+            before = reports.remove(reporter);
             forget(before);
             Kept kept = bounded(report, now, before);
             errorCharacters += kept.errorCharacters;
@@ -145,7 +147,23 @@ public final class DeliveryReports {
                 oldest.remove();
             }
         }
+        DeliveryObserver told = observer;
+        if (told != null) {
+            report.items().stream().filter(item -> before == null || isNews(item, before.report))
+                    .forEach(item -> told.reported(report, item, before != null));
+        }
         return true;
+    }
+
+    /** Has an observer told of what is new in each report from now on. */
+    public void observe(DeliveryObserver next) {
+        observer = next;
+    }
+
+    private static boolean isNews(ItemReport item, ClientReport before) {
+        return before.items().stream().noneMatch(said -> said.item().equals(item.item())
+                && said.fetched() == item.fetched() && said.applied() == item.applied()
+                && said.errors().isEmpty() == item.errors().isEmpty());
     }
 
     /** Whoever may not read an item has nothing to say of it, which could end the gray release of somebody else. */
