@@ -49,6 +49,10 @@ final class ClusterCommand {
         @Nullable
         Map<String, URI> members;
 
+        @Option(names = "--management-port", paramLabel = "PORT", description = "The members' management.server.port, if they have one.")
+        @Nullable
+        Integer managementPort;
+
         @Option(names = "--skip", paramLabel = "NAME", split = ",", description = "Members to leave alone.")
         @Nullable
         Set<String> skipped;
@@ -69,6 +73,9 @@ final class ClusterCommand {
             throw new Refused("--restart='" + steps.restart + "' does not say which member to restart. Give a command"
                     + " with {member} or {host} in it, such as --restart='ssh {host} sudo systemctl restart roster'.");
         }
+        if (steps.managementPort != null && (steps.managementPort < 1 || steps.managementPort > 65_535)) {
+            throw new Refused("--management-port=" + steps.managementPort + " is no port. Give one from 1 to 65535.");
+        }
         RollingUpgrade.Plan plan = new RollingUpgrade.Plan(steps.version,
                 Objects.requireNonNullElse(steps.skipped, Set.of()),
                 duration("--timeout", steps.timeout, Duration.ofSeconds(1)),
@@ -85,7 +92,8 @@ final class ClusterCommand {
                 Objects.requireNonNullElse(steps.members, Map.of()));
         try (HttpClient http = server.client()) {
             return new RollingUpgrade(cluster.members().stream().map(ClusterStatus.Member::id).toList(),
-                    new HttpFleet(http, server.authorization(), cluster, addresses, steps.restart, plan.timeout()),
+                    new HttpFleet(http, server.authorization(), cluster, addresses, steps.managementPort, steps.restart,
+                            plan.timeout()),
                     plan,
                     out::println).run();
         }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class HttpFleet implements RollingUpgrade.Fleet {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final String ACTUATOR = "/actuator/";
     private static final int LONGEST_ANSWER = 1 << 20;
 
     /** Names and hosts come from a server and go into a command line: nothing in them may mean anything to a shell. */
@@ -34,20 +36,23 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     private final String authorization;
     private final ClusterStatus cluster;
     private final Map<String, URI> addresses;
+    private final @Nullable Integer managementPort;
     private final String restart;
     private final Duration timeout;
 
     /**
      * @param addresses of all members, by name
+     * @param managementPort of their probes and metrics, null for that of the API
      * @param restart for {@code sh}, with {@code {member}} and {@code {host}}
      * @param timeout of that command
      */
-    HttpFleet(HttpClient http, String authorization, ClusterStatus cluster, Map<String, URI> addresses, String restart,
-            Duration timeout) {
+    HttpFleet(HttpClient http, String authorization, ClusterStatus cluster, Map<String, URI> addresses,
+            @Nullable Integer managementPort, String restart, Duration timeout) {
         this.http = http;
         this.authorization = authorization;
         this.cluster = cluster;
         this.addresses = Map.copyOf(addresses);
+        this.managementPort = managementPort;
         this.restart = restart;
         this.timeout = timeout;
     }
@@ -108,9 +113,9 @@ final class HttpFleet implements RollingUpgrade.Fleet {
                         + ", not " + member + " of " + cluster.cluster() + ". Give its own address: --members=" + member
                         + "=ADDRESS.");
             }
-            String started = JSON.readTree(accepted(member, request(member, "/actuator/metrics/process.start.time")))
+            String started = JSON.readTree(accepted(member, actuator(member, "metrics/process.start.time")))
                     .required("measurements").toString();
-            return new Seen(status, send(member, request(member, "/actuator/health/readiness")).statusCode() == 200,
+            return new Seen(status, send(member, actuator(member, "health/readiness")).statusCode() == 200,
                     started);
         } catch (JacksonException e) {
             throw new Refused(member + " does not answer at " + address(member) + " as Roster does.");
@@ -157,6 +162,11 @@ final class HttpFleet implements RollingUpgrade.Fleet {
         return Objects.requireNonNull(addresses.get(member));
     }
 
+    private HttpRequest.Builder actuator(String member, String endpoint) {
+        String authority = managementPort == null ? "" : "//" + address(member).getHost() + ":" + managementPort;
+        return request(member, authority + ACTUATOR + endpoint);
+    }
+
     private HttpRequest.Builder request(String member, String path) {
         return HttpRequest.newBuilder(address(member).resolve(path)).timeout(PATIENCE).header("Authorization",
                 authorization);
@@ -164,6 +174,10 @@ final class HttpFleet implements RollingUpgrade.Fleet {
 
     private String accepted(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
         HttpResponse<String> answer = send(member, request);
+        if (answer.statusCode() == 404 && answer.uri().getPath().startsWith(ACTUATOR)) {
+            throw new Refused(member + " has nothing at " + answer.uri() + ". Give --management-port=… if it has"
+                    + " management.server.port, and leave 'metrics' among the endpoints that it exposes.");
+        }
         if (answer.statusCode() != 200) {
             throw new Refused(member + " answers " + answer.statusCode() + " at " + answer.uri() + ": "
                     + StringUtils.truncate(answer.body(), 300));

@@ -110,7 +110,9 @@ final class RollingUpgrade {
             }
         }
         try {
-            awaitWell(Map.of(), AT_FIRST, Duration.ZERO);
+            // One look alone tells neither who is behind nor who has just started.
+            Duration watched = plan.settle().plus(POLL);
+            awaitWell(Map.of(), AT_FIRST.plus(watched), watched);
         } catch (Refused e) {
             throw new Refused("Nothing was restarted: " + e.getMessage()
                     + " All members have to be well first; repair or remove those that are not.");

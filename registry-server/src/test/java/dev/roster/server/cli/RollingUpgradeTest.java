@@ -121,6 +121,18 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void doesNotGoOnPastASkippedMemberThatIsStillUnwell() {
+        Plan again = new Plan(null, Set.of("b"), TIMEOUT, SETTLE, false);
+        fleet.members.get("b").crashes = true;
+        assertThatThrownBy(() -> run(again)).hasMessageContainingAll("Nothing was restarted", "b has just started");
+
+        fleet.members.get("b").crashes = false;
+        fleet.members.get("b").lag = 2500;
+        assertThatThrownBy(() -> run(again)).hasMessageContainingAll("Nothing was restarted", "b lacks");
+        assertThat(fleet.steps).isEmpty();
+    }
+
+    @Test
     void stopsAtTheFirstMemberThatDoesNotComeBack() {
         fleet.program = member -> member.backAt = fleet.steps.size() == 2 ? Long.MAX_VALUE : member.backAt;
 
