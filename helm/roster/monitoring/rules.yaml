@@ -193,3 +193,58 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} leaves out entries of the audit log that are for {{ $labels.outlet }}"
           runbook_url: https://roster.dev/docs/operating/monitoring#rosterauditunsent
+  - name: roster-backups
+    rules:
+      - alert: RosterBackupFailed
+        expr: |-
+          increase(roster_backup_runs_total{job="roster", outcome="failed"}[15m]) > 0
+          or (roster_backup_runs_total{job="roster", outcome="failed"} > 0 and ignoring (outcome) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not take a backup"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterbackupfailed
+      - alert: RosterBackupOverdue
+        expr: |-
+          max without (instance, pod) (
+            roster_backup_overdue_seconds{job="roster"} and roster_cluster_leaderless_seconds{job="roster"} == 0) > 60
+        for: 30m
+        labels: {severity: critical}
+        annotations:
+          summary: "A verified backup has been due for {{ $value | humanizeDuration }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterbackupoverdue
+      - alert: RosterBackupDamaged
+        expr: max without (instance, pod) (roster_backup_kept{job="roster", state="damaged"}) > 0
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "Backups that were whole once and are damaged now: {{ $value }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterbackupdamaged
+  - name: roster-neighbours
+    rules:
+      - alert: RosterDataCenterSilent
+        expr: |-
+          max without (instance, pod) (
+            roster_federation_silent_seconds{job="roster"}
+            and ignoring (datacenter, role) roster_cluster_leaderless_seconds{job="roster"} == 0) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Nothing was heard of data center {{ $labels.datacenter }} for {{ $value | humanizeDuration }}"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosterdatacentersilent
+      - alert: RosterNotificationsFail
+        expr: sum without (instance, pod, outcome) (increase(roster_notifications_total{job="roster", outcome="failed"}[10m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A receiver has not taken notifications for a quarter of an hour"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosternotificationsfail
+      - alert: RosterNotificationsDropped
+        expr: |-
+          increase(roster_notifications_total{job="roster", outcome="dropped"}[15m]) > 0
+          or (roster_notifications_total{job="roster", outcome="dropped"} > 0 and ignoring (outcome) process_uptime_seconds{job="roster"} < 900)
+        for: 0s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has given up notifications"
+          runbook_url: https://roster.dev/docs/operating/monitoring#rosternotificationsdropped

@@ -2,15 +2,14 @@ package dev.roster.system.monitoring;
 
 import static dev.roster.system.monitoring.Calls.DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.security.Role;
 import dev.roster.server.trust.MasterKeys;
 import dev.roster.system.Tools;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +42,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * One cluster under Prometheus: first it is well and has load, and no rule may fire even without its hold time; then one thing after
  * another goes wrong, with hold times divided by {@link Rules#FASTER}. Each alert that fires is printed. With
- * {@code -Droster.alerts.long=true} the load takes a minute, and the causes are added that take long.
+ * {@code -Droster.alerts.long=true} the load is five times as long, and the causes are added that take long.
  */
 @Isolated("a scrape that is late for want of a processor is an alert")
 @TestMethodOrder(OrderAnnotation.class)
@@ -55,7 +54,7 @@ class ClusterAlertsIT {
     @TempDir
     private static Path directory;
     private static final List<AutoCloseable> OPEN = new ArrayList<>();
-    private static URI brokenServer;
+    private static Neighbours neighbours;
     private static WatchedCluster cluster;
     private static RosterProcess first;
     private static RosterProcess second;
@@ -69,14 +68,9 @@ class ClusterAlertsIT {
     @BeforeAll
     static void start() throws Exception {
         Tools.require("prometheus");
-        HttpServer broken = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
-            exchange.sendResponseHeaders(500, -1);
-            exchange.close();
-        });
-        broken.start();
-        OPEN.add(() -> broken.stop(0));
-        brokenServer = URI.create("http://127.0.0.1:" + broken.getAddress().getPort());
-        cluster = opened(new WatchedCluster(directory, brokenServer));
+        neighbours = opened(new Neighbours(directory));
+        cluster = opened(new WatchedCluster(directory, neighbours));
+        neighbours.openTheLink();
         first = cluster.members().get(0);
         second = cluster.members().get(1);
         third = cluster.members().get(2);
@@ -108,11 +102,15 @@ class ClusterAlertsIT {
     @Test
     @Order(1)
     void noAlertFiresUnderLoad() throws Exception {
+        await("the link to west, and a backup").atMost(Prometheus.PATIENCE).until(() -> !prometheus.now(
+                "max(roster_federation_silent_seconds) < 5 and max(roster_federation_lag_seconds) >= 0 and max(roster_backup_kept) > 0")
+                .isEmpty());
         prometheus.evaluate(Rules.withoutHoldTimes());
         try {
             program.expect(200, cluster.consul(), "GET", "/v1/catalog/services", "");
+            askForReview("heard");
             long requests = new Traffic(program, cluster.members().stream().map(RosterProcess::address).toList())
-                    .run(Duration.ofSeconds(LONG ? 60 : 8));
+                    .run(LONG ? 150 : 30);
 
             prometheus.awaitEvaluation();
 
@@ -136,11 +134,45 @@ class ClusterAlertsIT {
     @Test
     @Order(2)
     @Provokes({"RosterInstancesHeldBack", "RosterServiceProtected", "RosterPublicationFailed", "RosterGitFailing",
-            "RosterOverloaded", "RosterDiskFills"})
+            "RosterOverloaded", "RosterDiskFills", "RosterBackupDamaged", "RosterBackupFailed",
+            "RosterNotificationsFail", "RosterNotificationsDropped"})
     void troublesThatMembersLiveThrough() {
-        Calls.sideBySide(List.of(this::silenceACrowd, this::failTheChecksOfAService, this::overtakeAScheduledChange,
-                this::followABrokenRepository, this::sendLargeBodiesSlowly, this::fillTheDisk));
+        neighbours.killTheDataCenter();
+        neighbours.breakTheWebServer();
+        Calls.sideBySide(
+                List.of(this::spoilTheStorage, this::notifyInVain, this::silenceACrowd, this::failTheChecksOfAService,
+                        this::overtakeAScheduledChange,
+                        this::followABrokenRepository, this::sendLargeBodiesSlowly, this::fillTheDisk));
         assumeTrue(cluster.hasSmallDisk(), "a file system of limited size can't be mounted here: that takes root");
+    }
+
+    private void spoilTheStorage() throws IOException {
+        neighbours.damageBackups();
+        prometheus.awaitFiring("RosterBackupDamaged");
+        neighbours.takeAwayTheStorage();
+        prometheus.awaitFiring("RosterBackupFailed", first);
+    }
+
+    private void notifyInVain() {
+        askForReview("unheard");
+        prometheus.awaitFiring("RosterNotificationsDropped", first);
+        prometheus.awaitFiring("RosterNotificationsFail");
+    }
+
+    private void askForReview(String item) {
+        admin.expect(200, first.address(), "POST", draft(item) + "/actions", "{\"action\": \"request_review\"}",
+                "If-Match", "\"2\"");
+    }
+
+    /** Returns the path of a change set that is to publish the second version of a new item. */
+    private String draft(String item) {
+        URI member = first.address();
+        admin.publish(member, item, "first");
+        String set = DEFAULT + "/change-sets/" + admin
+                .expect(201, member, "POST", DEFAULT + "/change-sets", "{\"title\": \"Next\"}").path("id").asString();
+        admin.expect(200, member, "PUT", set + "/drafts/" + item, """
+                {"action": "publish", "baseVersion": 1, "format": "text", "content": "second"}""", "If-Match", "\"1\"");
+        return set;
     }
 
     private void silenceACrowd() {
@@ -162,14 +194,7 @@ class ClusterAlertsIT {
 
     private void overtakeAScheduledChange() {
         URI member = first.address();
-        admin.publish(member, "planned", "first");
-        String set = DEFAULT + "/change-sets/"
-                + admin.expect(201, member, "POST", DEFAULT + "/change-sets", "{\"title\": \"Planned\"}").path("id")
-                        .asString();
-        admin.expect(200, member, "PUT", set + "/drafts/planned", """
-                {"action": "publish", "baseVersion": 1, "format": "text", "content": "planned"}""", "If-Match",
-                "\"1\"");
-        admin.expect(200, member, "POST", set + "/actions",
+        admin.expect(200, member, "POST", draft("planned") + "/actions",
                 "{\"action\": \"schedule\", \"publishAt\": \"" + Instant.now().plusSeconds(6) + "\"}", "If-Match",
                 "\"2\"");
         admin.expect(200, member, "PUT", DEFAULT + "/configs/planned",
@@ -179,7 +204,7 @@ class ClusterAlertsIT {
 
     private void followABrokenRepository() {
         admin.expect(200, first.address(), "PUT", "/api/v1/namespaces/from-git/git",
-                "{\"url\": \"" + brokenServer + "/config.git\"}");
+                "{\"url\": \"" + neighbours.repository() + "\"}");
         prometheus.awaitFiring("RosterGitFailing");
     }
 
@@ -244,6 +269,7 @@ class ClusterAlertsIT {
     /** The secret is asked for once, and as soon as can be: mostly before Prometheus has seen the new counter at 0. */
     @Test
     @Order(4)
+    @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
     @Provokes({"RosterSecretUnreadable", "RosterCertificateEnds", "RosterTokenEnds"})
     void itComesBackTenDaysLaterWithAnotherMasterKey() {
         cluster.settingsOf(third)
@@ -287,6 +313,15 @@ class ClusterAlertsIT {
     @Test
     @Order(6)
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
+    @Provokes({"RosterDataCenterSilent", "RosterBackupOverdue"})
+    void theOtherDataCenterAndTheStorageStayAway() {
+        prometheus.awaitFiring("RosterDataCenterSilent");
+        prometheus.awaitFiring("RosterBackupOverdue");
+    }
+
+    @Test
+    @Order(7)
+    @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
     @Provokes("RosterNoLeader")
     void theMajorityIsLost() {
         third.kill();
@@ -297,7 +332,7 @@ class ClusterAlertsIT {
 
     /** After all that, no panel may have been empty, and no legend may name a label that its series lack. */
     @Test
-    @Order(7)
+    @Order(8)
     void eachQueryOfTheDashboardHasHadSeries() {
         assertThat(dashboard.queries()).isNotEmpty();
         dashboard.queries().forEach(query -> {
@@ -316,7 +351,7 @@ class ClusterAlertsIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
     @Provokes("RosterNotScraped")
     void prometheusLosesItsTargets() throws IOException {

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.system.monitoring.Prometheus.Cause;
 import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
@@ -28,15 +25,15 @@ final class Traffic {
     }
 
     /** Returns how many requests were answered as expected. Any other answer fails the run. */
-    long run(Duration time) {
+    long run(int rounds) {
         for (int i = 0; i < STREAMS; i++) {
             calls.watch(members.get(i % members.size()),
                     "{\"services\": [{\"name\": \"shop-%d\"}], \"configs\": [{\"name\": \"shop-%<d\"}]}"
                             .formatted(i % CALLERS));
         }
-        Instant end = Instant.now().plus(time);
+
         Calls.sideBySide(IntStream.range(0, CALLERS).<Cause>mapToObj(caller -> () -> {
-            for (int round = 0; Instant.now().isBefore(end); round++) {
+            for (int round = 0; round < rounds; round++) {
                 round(members.get(caller % members.size()), "shop-" + caller, round);
             }
         }).toList());

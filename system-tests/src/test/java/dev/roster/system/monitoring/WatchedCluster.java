@@ -42,12 +42,8 @@ final class WatchedCluster implements AutoCloseable {
     private final List<RosterProcessBuilder> settings = new ArrayList<>();
     private final RosterCluster cluster;
 
-    /**
-     * Starts them.
-     *
-     * @param neighbour the only server that they may call
-     */
-    WatchedCluster(Path directory, URI neighbour) throws IOException, InterruptedException, GeneralSecurityException {
+    WatchedCluster(Path directory, Neighbours neighbours)
+            throws IOException, InterruptedException, GeneralSecurityException {
         this.directory = directory;
         makeCertificate();
         disk = Files.createDirectory(directory.resolve("disk"));
@@ -60,9 +56,8 @@ final class WatchedCluster implements AutoCloseable {
                         .property("roster.cluster.tls.ca", directory.resolve("tls.crt").toString())
                         .property("roster.cluster.tls.private-key", directory.resolve("tls.key").toString())
                         .property("roster.cluster.election-timeout", "3s")
-                        .property("roster.lease.hold-back.minimum", Integer.toString(MOST_THAT_END_TOGETHER))
-                        .property("roster.git.allowed-urls", neighbour + "/")
-                        .property("roster.git.allowed-addresses", "127.0.0.1");
+                        .property("roster.lease.hold-back.minimum", Integer.toString(MOST_THAT_END_TOGETHER));
+                neighbours.introduceTo(member);
                 if (settings.isEmpty()) {
                     member.dataDirectory(disk.resolve("data")).property("roster.protocol.enabled", "consul")
                             .property("roster.protocol.consul.port", Integer.toString(consulPort));
