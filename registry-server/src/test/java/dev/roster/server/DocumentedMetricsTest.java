@@ -20,7 +20,7 @@ class DocumentedMetricsTest {
     private static final Path MONITORING = Path.of("..", "helm", "roster", "monitoring");
     private static final Pattern NAMED = Pattern.compile("\\broster_[a-z_]*[a-z]\\b");
     private static final Pattern MADE = Pattern
-            .compile("(\\w+)\\.(?:builder|gauge)\\(\\s*\"(roster\\.[a-z.]+)\"([^;]*)");
+            .compile("\\b(\\w*)\\.?\\b(?:builder|gauge)\\(\\s*\"(roster\\.[a-z.]+)\"([^;]*)");
     private static final Pattern UNIT = Pattern.compile("\\.baseUnit\\(\"([a-z]+)\"\\)");
 
     @Test
