@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     trusts whom the JDK trusts.
  * @param timeout How long this member waits for the others to register before it gives up, 1 second or more.
  */
-@ConfigurationProperties("roster.cluster.discovery")
+@ConfigurationProperties(value = "roster.cluster.discovery", ignoreUnknownFields = false)
 public record DiscoveryProperties(@Nullable String advertisedAddress, @Nullable Path tokenFile, @Nullable String user,
         @Nullable Path passwordFile, @Nullable String sslBundle, @DefaultValue("10m") Duration timeout) {
     public DiscoveryProperties {

@@ -30,7 +30,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeout Longest that a receiver may take to answer, from 1 to 15 seconds.
  * @param sslBundle SSL bundle that says whom members trust by HTTPS; by default whom the JDK trusts.
  */
-@ConfigurationProperties("roster.notifications")
+@ConfigurationProperties(value = "roster.notifications", ignoreUnknownFields = false)
 public record NotificationProperties(@DefaultValue Map<String, ReceiverProperties> receivers,
         @Nullable String consoleUrl, @DefaultValue("30s") Duration unhealthyFor,
         @DefaultValue("30s") Duration healthyFor, @DefaultValue("10s") Duration timeout, @Nullable String sslBundle) {

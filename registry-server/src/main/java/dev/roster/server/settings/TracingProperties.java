@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param serviceName What the spans have as {@code service.name}.
  * @param sslBundle SSL bundle that says whom members trust by HTTPS, and which certificate they show; by default whom the JDK trusts.
  */
-@ConfigurationProperties("roster.tracing")
+@ConfigurationProperties(value = "roster.tracing", ignoreUnknownFields = false)
 public record TracingProperties(@Nullable String endpoint, @Nullable Path headersFile,
         @DefaultValue("1.0") double sampling,
         @DefaultValue("roster") String serviceName, @Nullable String sslBundle) {
