@@ -21,6 +21,9 @@ import dev.roster.server.protocol.dns.NameServer;
 import dev.roster.server.protocol.dns.Zone;
 import dev.roster.server.protocol.port.Connections;
 import dev.roster.server.protocol.port.Ports;
+import dev.roster.server.render.FileReport;
+import dev.roster.server.render.InvalidDefinitionException;
+import dev.roster.server.render.Renderer;
 import dev.roster.server.settings.AgentProperties;
 import dev.roster.server.settings.DnsProperties;
 import dev.roster.server.settings.ProtocolProperties;
@@ -137,6 +140,10 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         if (properties.dns()) {
             serveDns(host);
         }
+        String files = properties.files();
+        if (files != null) {
+            render(host, AgentSurroundings.folder("files", files));
+        }
         if (properties.services() != null || properties.dockerSocket() != null) {
             register(host);
         }
@@ -189,6 +196,20 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
             mirror.look();
         }, ServiceMirror.LOOK_EVERY));
         log.info("The agent answers DNS on port {}", ports.url(Protocol.DNS).orElseThrow().getPort());
+    }
+
+    /** With a client of its own, since a file that fails holds back the acknowledgements of its stream. */
+    private void render(AgentSurroundings host, Path folder) {
+        RosterClient client = start(host.client("files", properties.namespace()));
+        try {
+            Renderer renderer = start(Renderer.start(folder, client, meters));
+            watched.add(() -> renderer.reports().stream()
+                    .filter(report -> !report.outcome().isCurrent() && report.outcome() != FileReport.Outcome.WAITING)
+                    .map(report -> "The file " + report).toList());
+        } catch (InvalidDefinitionException e) {
+            throw new StartRefusedException(String.valueOf(e.getMessage()),
+                    "Correct it in " + folder + " (docs/operating/rendered-files.md).");
+        }
     }
 
     private void register(AgentSurroundings host) {

@@ -98,6 +98,10 @@ class AgentIT {
         registerDatabase("10.0.0.1");
         Path services = Files.createDirectory(directory.resolve("services"));
         Files.writeString(services.resolve("old.yaml"), "{service: local, id: old, port: 1}");
+        Path files = Files.createDirectory(directory.resolve("files"));
+        Files.writeString(files.resolve("db.yaml"),
+                "template: db.ftl\nsyntax: text\nto: " + directory.resolve("db.txt"));
+        Files.writeString(files.resolve("db.ftl"), "<#list service(\"db\") as one>${one.address}\n</#list>");
         JavaProcess agent = startAgent(cluster);
         SampleProcess first = startOrders();
         await("the host has all").atMost(START).ignoreExceptions()
@@ -145,6 +149,7 @@ class AgentIT {
                     servers: %s
                     token-file: token
                     services: services
+                    files: files
                     dns: true
                   protocol.dns.port: %d
                 """.formatted(cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(",")),
@@ -204,6 +209,7 @@ class AgentIT {
                 () -> admin.registry().find("orders").stream().flatMap(found -> found.instances().stream())
                         .anyMatch(one -> one.port() == orders.port()));
         wanted.put("folder's instances", () -> healthy("local").equals(List.of("new")));
+        wanted.put("rendered file", () -> Files.readString(directory.resolve("db.txt")).contains("10.0.0.2"));
         Map<String, Long> took = new LinkedHashMap<>();
         await("all is current").atMost(BACK).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> {
             wanted.forEach((what, reached) -> {
