@@ -141,6 +141,12 @@ public final class AnswerCache implements Troubled, AutoCloseable {
         return entry(slot) != null;
     }
 
+    /** Returns how many bytes {@link #find} would make, 0 if there is no answer. */
+    public synchronized int sizeOf(Slot slot) {
+        Entry entry = entry(slot);
+        return entry == null ? 0 : entry.sealed.length;
+    }
+
     /** Tells whether a holder has any answer. */
     public synchronized boolean has(Holder holder) {
         return shelves.containsKey(holder.id());

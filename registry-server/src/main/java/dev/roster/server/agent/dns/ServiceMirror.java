@@ -127,11 +127,14 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
     /**
      * Returns the services.
      *
-     * @throws IllegalStateException while they are not known
+     * @throws IllegalStateException while they are not known, or older than the cache keeps answers
      */
     public RegistrySnapshot snapshot() {
         if (!complete) {
             throw new IllegalStateException("no server has told the services yet");
+        }
+        if (Duration.between(confirmedAt, clock.instant()).compareTo(cache.limits().maxAge()) > 0) {
+            throw new IllegalStateException("no server has confirmed the services since " + confirmedAt);
         }
         return copy.snapshot(asker);
     }
@@ -218,7 +221,10 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
     }
 
     private void noteIfComplete() {
-        complete = complete || followed.values().stream().allMatch(one -> one.state != null);
+        if (!complete && followed.values().stream().allMatch(one -> one.state != null)) {
+            confirmedAt = clock.instant();
+            complete = true;
+        }
     }
 
     private void drop(String name) {

@@ -39,6 +39,20 @@ final class Buffer implements AutoCloseable {
         return true;
     }
 
+    /** Counts bytes that are held elsewhere, such as an answer from the cache. More than its most counts as that. */
+    void reserve(long length) throws Refusal {
+        int permits = Math.clamp(length, 0, maxBytes);
+        if (!room.tryAcquire(permits)) {
+            throw noRoom();
+        }
+        counted += permits;
+    }
+
+    static Refusal noRoom() {
+        return new Refusal(Refusal.Kind.OVERLOADED,
+                "Other requests take all the memory that the agent has for them: try again");
+    }
+
     boolean isTooLarge() {
         return bytes.size() > maxBytes;
     }

@@ -15,7 +15,6 @@ import dev.roster.server.agent.cache.Holder;
 import dev.roster.server.agent.cache.Holder.Slot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -158,16 +157,24 @@ final class Followed {
     /** Returns what the cache has, without the rest; empty if it has nothing. Its revision is 0, so that resuming from it misses nothing. */
     Optional<Remembered> remembered() {
         List<Kept> keptServices = services.values().stream().flatMap(slot -> cache.find(slot).stream()).toList();
-        Optional<String> other = cache.find(lastInstance())
-                .map(kept -> StandardCharsets.UTF_8.decode(kept.content()).toString());
-        List<Kept> keptItems = new ArrayList<>();
-        items.forEach((name, slot) -> cache.find(slot).or(() -> other.flatMap(of -> cache.find(item(name, of))))
-                .ifPresent(keptItems::add));
+        List<Kept> keptItems = keptItems().stream().flatMap(slot -> cache.find(slot).stream()).toList();
         return Stream.concat(keptServices.stream(), keptItems.stream()).map(Kept::age).max(Comparator.naturalOrder())
                 .map(age -> new Remembered(
                         new WatchSnapshot(0, keptServices.stream().map(as(ServiceInstances.class)).toList(),
                                 keptItems.stream().map(as(ConfigState.class)).toList()),
                         age));
+    }
+
+    /** Returns how many bytes the cache has for it, 0 if nothing. */
+    long keptBytes() {
+        return Stream.concat(services.values().stream(), keptItems().stream()).mapToLong(cache::sizeOf).sum();
+    }
+
+    private List<Slot> keptItems() {
+        String other = cache.find(lastInstance()).map(kept -> StandardCharsets.UTF_8.decode(kept.content()).toString())
+                .orElse(instance);
+        return items.entrySet().stream()
+                .map(one -> cache.has(one.getValue()) ? one.getValue() : item(one.getKey(), other)).toList();
     }
 
     private static <T> Function<Kept, T> as(Class<T> type) {

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
@@ -70,17 +69,22 @@ final class Lookups {
         Slot slot = holder.slot(exchange.question());
         Duration wait = waitOf(exchange);
         try (Reply reply = servers.send(request.within(cache.has(slot) ? PATIENCE.plus(wait) : null))) {
-            Optional<Kept> kept = reply.leavesItToTheCache() ? cache.find(slot) : Optional.empty();
-            if (kept.isPresent()) {
-                return answerStale(exchange, kept.get(), wait);
+            if (!reply.leavesItToTheCache() || !cache.has(slot)) {
+                pass(exchange, reply, slot);
+                return Outcome.PASSED;
             }
-            pass(exchange, reply, slot);
-            return Outcome.PASSED;
         } catch (Refusal away) {
-            return answerStale(exchange, cache.find(slot).orElseThrow(() -> away), wait);
+            if (!cache.has(slot)) {
+                throw away;
+            }
         } finally {
             callers.remember(holder, request);
         }
+        if (!answerStale(exchange, slot)) {
+            awaitServer(wait);
+            exchange.respond(304, "application/json", ByteBuffer.allocate(0));
+        }
+        return Outcome.STALE;
     }
 
     private void pass(Exchange exchange, Reply reply, Slot slot) throws IOException, Refusal {
@@ -133,22 +137,29 @@ final class Lookups {
         }
     }
 
+    /** Answers from the cache; if the caller has that answer, only sets the headers and returns false. */
+    private boolean answerStale(Exchange exchange, Slot slot) throws IOException, Refusal {
+        try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
+            held.reserve(cache.sizeOf(slot));
+            Kept kept = cache.find(slot).orElseThrow(Refusal::lostAnswer);
+            Answer answer = Answer.read(kept);
+            exchange.markStale(kept.age());
+            if (!answer.tag.isEmpty()) {
+                exchange.setHeader("ETag", answer.tag);
+                if (exchange.header("If-None-Match").contains(answer.tag)) {
+                    return false;
+                }
+            }
+            exchange.respond(answer.status, answer.type, answer.body);
+            return true;
+        }
+    }
+
     /** Whoever waits for a change is kept waiting until a server is back, since it would ask again at once. */
-    private Outcome answerStale(Exchange exchange, Kept kept, Duration wait) throws IOException, InterruptedException {
-        Answer answer = Answer.read(kept);
-        boolean unchanged = !answer.tag.isEmpty() && exchange.header("If-None-Match").contains(answer.tag);
-        if (unchanged && wait.isPositive()) {
-            Duration least = Collections.min(List.of(wait, Duration.ofSeconds(1)));
-            Thread.sleep(least);
-            servers.awaitAny(wait.minus(least));
-        }
-        exchange.markStale(kept.age());
-        if (!answer.tag.isEmpty()) {
-            exchange.setHeader("ETag", answer.tag);
-        }
-        exchange.respond(unchanged ? 304 : answer.status, answer.type,
-                unchanged ? ByteBuffer.allocate(0) : answer.body);
-        return Outcome.STALE;
+    private void awaitServer(Duration wait) throws InterruptedException {
+        Duration least = Collections.min(List.of(wait, Duration.ofSeconds(1)));
+        Thread.sleep(least);
+        servers.awaitAny(wait.minus(least));
     }
 
     /** What is out of range is for the servers to refuse. */

@@ -36,6 +36,11 @@ final class Refusal extends Exception {
         this.kind = kind;
     }
 
+    /** For an answer that has ended, or was found damaged, just when it was needed. */
+    static Refusal lostAnswer() {
+        return new Refusal(Kind.NO_SERVER, "No server answers, and the cache no longer has the answer");
+    }
+
     Problem problem(String path) {
         return new Problem(URI.create("https://roster.dev/problems/" + kind.code), kind.title, kind.status,
                 String.valueOf(getMessage()),

@@ -30,7 +30,7 @@ public final class Relay {
 
     private final Servers servers;
     private final Supplier<String> anonymous;
-    private final Semaphore room = new Semaphore(ROOM_BYTES);
+    private final Semaphore room;
     private final Lookups lookups;
     private final Streams streams;
     private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
@@ -38,6 +38,12 @@ public final class Relay {
     /** @param anonymous gives the header {@code Authorization} for callers on this host that send none; empty for none */
     public Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous,
             MeterRegistry meters) {
+        this(servers, cache, callers, anonymous, new Semaphore(ROOM_BYTES), meters);
+    }
+
+    Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous, Semaphore room,
+            MeterRegistry meters) {
+        this.room = room;
         this.servers = servers;
         this.anonymous = anonymous;
         this.lookups = new Lookups(servers, cache, callers, room);
@@ -119,8 +125,7 @@ public final class Relay {
         throw buffer.isTooLarge()
                 ? new Refusal(Refusal.Kind.TOO_LARGE,
                         "The agent passes on bodies of at most 32 MiB: send it to a server")
-                : new Refusal(Refusal.Kind.OVERLOADED,
-                        "Other requests take all the memory that the agent has for them: try again");
+                : Buffer.noRoom();
     }
 
     private void count(Outcome outcome) {

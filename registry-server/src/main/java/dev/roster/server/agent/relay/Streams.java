@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -32,6 +33,12 @@ final class Streams {
 
     /** For a server to begin a stream, when the cache may have it: less than the 5 s after which the Java client gives up. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    /** A snapshot from the cache is in memory as records, as text and as bytes. */
+    private static final int SNAPSHOT_COPIES = 3;
+
+    /** Most that one counts, so that the largest can be sent too. */
+    private static final int MAX_SNAPSHOT_ROOM_BYTES = 48 << 20;
 
     /** Readers give a stream up after 30 s of silence. */
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(10);
@@ -69,10 +76,8 @@ final class Streams {
     void serve(Exchange exchange, Outgoing request, Holder holder, WatchRequest wanted, Consumer<Outcome> begun)
             throws IOException, Refusal, InterruptedException {
         Followed followed = new Followed(cache, holder, wanted, exchange.parameter("secrets").orElse(""));
-        Optional<Remembered> remembered;
         try (Reply reply = servers.send(request.within(cache.has(holder) ? PATIENCE : null))) {
-            remembered = reply.leavesItToTheCache() ? followed.remembered() : Optional.empty();
-            if (remembered.isEmpty()) {
+            if (!reply.leavesItToTheCache() || followed.keptBytes() == 0) {
                 begun.accept(Outcome.PASSED);
                 if (reply.status() == 401) {
                     callers.forget(holder);
@@ -85,11 +90,14 @@ final class Streams {
                 return;
             }
         } catch (Refusal away) {
-            remembered = Optional.of(followed.remembered().orElseThrow(() -> away));
+            if (followed.keptBytes() == 0) {
+                throw away;
+            }
         }
-        begun.accept(Outcome.STALE);
         callers.remember(holder, request);
-        answerStale(exchange, wanted.since(), remembered.orElseThrow());
+        beginStale(exchange, wanted.since(), followed);
+        begun.accept(Outcome.STALE);
+        awaitServer(exchange, Objects.requireNonNullElse(wanted.since(), 0L));
     }
 
     private void pass(Exchange exchange, Outgoing request, Reply reply, Holder holder, WatchRequest wanted,
@@ -141,19 +149,24 @@ final class Streams {
         }
     }
 
+    private void beginStale(Exchange exchange, @Nullable Long since, Followed followed) throws IOException, Refusal {
+        try (Buffer held = new Buffer(room, MAX_SNAPSHOT_ROOM_BYTES)) {
+            held.reserve(SNAPSHOT_COPIES * followed.keptBytes());
+            Remembered remembered = followed.remembered().orElseThrow(Refusal::lostAnswer);
+            exchange.markStale(remembered.age());
+            exchange.setHeader("Content-Type", "text/event-stream;charset=UTF-8");
+            // The Java client refuses a stream whose first event is a snapshot older than the revision that it names.
+            if (since != null || !exchange.header("Roster-Min-Revision").isEmpty()) {
+                exchange.write(progress(Objects.requireNonNullElse(since, 0L)));
+            }
+            if (since == null) {
+                exchange.write(event("snapshot", 0, remembered.snapshot()));
+            }
+        }
+    }
+
     /** Ends when a server is back. The reader then asks again at once, while one that was refused would pause for seconds. */
-    private void answerStale(Exchange exchange, @Nullable Long since, Remembered remembered)
-            throws IOException, InterruptedException {
-        long revision = since == null ? 0 : since;
-        exchange.markStale(remembered.age());
-        exchange.setHeader("Content-Type", "text/event-stream;charset=UTF-8");
-        // The Java client refuses a stream whose first event is a snapshot older than the revision that it names.
-        if (since != null || !exchange.header("Roster-Min-Revision").isEmpty()) {
-            exchange.write(progress(revision));
-        }
-        if (since == null) {
-            exchange.write(event("snapshot", revision, remembered.snapshot()));
-        }
+    private void awaitServer(Exchange exchange, long revision) throws IOException, InterruptedException {
         Thread.sleep(SHORTEST);
         while (!servers.awaitAny(PROGRESS_EVERY.minus(SHORTEST))) {
             exchange.write(progress(revision));

@@ -29,6 +29,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,11 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RelayTest {
     private static final String LOOKUP = "/api/v1/namespaces/default/services/orders";
     private static final String NO_LEADER = "{\"code\":\"no-leader\",\"outcome\":\"not-done\"}";
+    private static final int ROOM_BYTES = 1 << 20;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final List<HttpServer> stubs = new ArrayList<>();
     private final List<Headers> got = new CopyOnWriteArrayList<>();
     private volatile HttpHandler answer = exchange -> reply(exchange, 200, "{\"n\":1}");
+    private final Semaphore room = new Semaphore(ROOM_BYTES);
     private volatile String role = "reader";
     private volatile String lent = "";
     private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -73,7 +76,7 @@ class RelayTest {
                 HTTP,
                 () -> now, new Random(1), Thread.ofVirtual().factory(), meters);
         callers = new Callers(servers, cache, () -> now);
-        listener = new Listener(any, new Relay(servers, cache, callers, () -> lent, meters), servers, () -> "",
+        listener = new Listener(any, new Relay(servers, cache, callers, () -> lent, room, meters), servers, () -> "",
                 Thread::startVirtualThread);
     }
 
@@ -165,6 +168,18 @@ class RelayTest {
 
         answer = _ -> {};
         assertThat(lookUp("a").headers().firstValue("Roster-Stale")).contains("true");
+    }
+
+    @Test
+    void countsAnswersFromTheCacheAgainstItsMemory() throws Exception {
+        lookUp("a");
+        loseLeader();
+        room.acquire(ROOM_BYTES);
+        assertThat(lookUp("a").body()).contains("\"code\":\"overloaded\"");
+
+        room.release(ROOM_BYTES);
+        assertThat(lookUp("a").statusCode()).isEqualTo(200);
+        await().atMost(Duration.ofSeconds(30)).until(() -> room.availablePermits() == ROOM_BYTES);
     }
 
     @Test
