@@ -38,15 +38,13 @@ import dev.roster.server.store.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.locks.Lock;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,8 +83,7 @@ public final class Link {
         long storedRevision;
         @Nullable
         FollowPosition position;
-        /** The copies that the snapshot under way has named. */
-        Set<Key> named = new HashSet<>();
+        Named named = new Named();
         /** When the other data center was last as the copies are, at the earliest. */
         long currentAt;
         /** When the snapshot under way was asked for. */
@@ -101,6 +98,18 @@ public final class Link {
             this.position = position;
             this.storedRevision = position == null ? 0 : position.revision();
             this.currentAt = now;
+        }
+    }
+
+    /** The copies that the snapshot under way has named, and the memory that they take. */
+    private static final class Named {
+        final Map<Key, Long> sizes = new HashMap<>();
+        long bytes;
+
+        /** A part that has failed names its copies again. */
+        void add(Key key, @Nullable Value value) {
+            long size = value == null ? 0 : memoryBytes(key, value);
+            bytes += size - Objects.requireNonNullElse(sizes.put(key, size), 0L);
         }
     }
 
@@ -178,7 +187,11 @@ public final class Link {
     }
 
     private boolean storeChanges(Progress from, FollowedChanges page) throws IOException {
-        List<Operation> writes = writes(page, _ -> {});
+        List<Operation> writes = writes(page, (_, _) -> {});
+        long growth = growth(writes);
+        if (growth > 0) {
+            requireRoom(from.bytes + growth);
+        }
         return (writes.isEmpty() && page.position().revision() - from.storedRevision < MAX_UNSTORED)
                 || commit(from, writes, page.position());
     }
@@ -190,42 +203,61 @@ public final class Link {
         if (before == null || before.after() == null || before.revision() != now.revision()
                 || !before.history().equals(now.history())) {
             log.info("Taking a snapshot of data center {} at its revision {}", source.name(), now.revision());
-            from.named = new HashSet<>();
+            from.named = refusedItems(page.refused());
             from.snapshotAt = asked;
         }
-        if (!commit(from, writes(page, from.named::add), null)) {
+        List<Operation> writes = writes(page, from.named::add);
+        if (!page.instances().isEmpty() || !page.items().isEmpty()) {
+            requireRoom(from.named.bytes);
+        }
+        // Snapshots that begin again and again must not pile their copies up: beyond twice the limit, old ones go early.
+        long growth = growth(writes);
+        boolean crowded = growth > 0 && from.bytes + growth - source.maxBytes() > source.maxBytes();
+        if (!commit(from, writes, null) || ((crowded || now.after() == null) && !removeUnnamed(from))) {
             return false;
         }
         if (now.after() != null) {
             return true;
         }
-        List<Operation> removals = removals(from.named, page.refused());
-        while (!removals.isEmpty()) {
-            if (!commit(from, removals, null)) {
-                return false;
-            }
-            removals = removals(from.named, page.refused());
-        }
-        from.named = new HashSet<>();
+        from.named = new Named();
         from.currentAt = from.snapshotAt;
         return commit(from, List.of(), now);
     }
 
     /** Items that may not be read any more are not deleted. Instances go: nothing would tell when they fail. */
-    private List<Operation> removals(Set<Key> named, List<String> refused) {
-        Set<NamespaceName> untold = source.configs().entrySet().stream()
-                .filter(pair -> refused.contains("configs/" + pair.getKey())).map(Map.Entry::getValue)
-                .collect(Collectors.toSet());
+    private Named refusedItems(List<String> refused) {
+        List<NamespaceName> untold = source.configs().entrySet().stream()
+                .filter(pair -> refused.contains("configs/" + pair.getKey())).map(Map.Entry::getValue).toList();
+        Named kept = new Named();
+        store.view().scan(FederationKeys.items(source.name()), copy -> {
+            if (untold.contains(FederationKeys.readItem(copy.key()).namespace())) {
+                kept.add(copy.key(), copy.value());
+            }
+            return true;
+        });
+        return kept;
+    }
+
+    private boolean removeUnnamed(Progress from) {
+        for (List<Operation> removals = removals(from.named); !removals.isEmpty(); removals = removals(from.named)) {
+            if (!commit(from, removals, null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private List<Operation> removals(Named named) {
         ReadView view = store.view();
         List<Operation> removals = new ArrayList<>();
         view.scan(FederationKeys.instances(source.name()), copy -> {
-            if (!named.contains(copy.key())) {
+            if (!named.sizes.containsKey(copy.key())) {
                 write(view, copy.key(), null, removals);
             }
             return removals.size() < REMOVED_AT_ONCE;
         });
         view.scan(FederationKeys.items(source.name()), copy -> {
-            if (!named.contains(copy.key()) && !untold.contains(FederationKeys.readItem(copy.key()).namespace())) {
+            if (!named.sizes.containsKey(copy.key())) {
                 write(view, copy.key(), null, removals);
                 if (isFollowed(copy)) {
                     removals.add(arrival(FederationKeys.readItem(copy.key())));
@@ -246,21 +278,23 @@ public final class Link {
         return source.configs().containsValue(FederationKeys.readItem(ofItem.key()).namespace());
     }
 
-    private List<Operation> writes(FollowedChanges page, Consumer<Key> named) {
+    private List<Operation> writes(FollowedChanges page, BiConsumer<Key, @Nullable Value> named) {
         ReadView view = store.view();
         List<Operation> writes = new ArrayList<>();
         for (FollowedInstance instance : page.instances()) {
             Key key = FederationKeys.instance(source.name(), new InstanceKey(
                     new ServiceKey(here(source.services(), instance.namespace()), new ServiceName(instance.service())),
                     new InstanceId(instance.id())));
-            named.accept(key);
-            write(view, key, copy(instance), writes);
+            Value copy = copy(instance);
+            named.accept(key, copy);
+            write(view, key, copy, writes);
         }
         for (FollowedItem told : page.items()) {
             ItemKey item = new ItemKey(here(source.configs(), told.namespace()), new ItemName(told.name()));
             Key key = FederationKeys.item(source.name(), item);
-            named.accept(key);
-            if (write(view, key, told.offer() == null ? null : Stored.item(told.offer()), writes)) {
+            Value copy = told.offer() == null ? null : Stored.item(told.offer());
+            named.accept(key, copy);
+            if (write(view, key, copy, writes)) {
                 writes.add(arrival(item));
             }
         }
@@ -314,21 +348,27 @@ public final class Link {
             if (!arrivals.contains(key)) {
                 growth -= view.find(key).map(KeyValue::memoryBytes).orElse(0L);
                 if (write instanceof PutKey put) {
-                    growth += new KeyValue(key, put.value(), Revision.ZERO, Revision.ZERO, 1, LeaseId.NONE)
-                            .memoryBytes();
+                    growth += memoryBytes(key, put.value());
                 }
             }
         }
         return growth;
     }
 
-    /** @param reached null in the midst of a snapshot */
-    private boolean commit(Progress from, List<Operation> writes, @Nullable FollowPosition reached) throws IOException {
-        long growth = growth(writes);
-        if (growth > 0 && from.bytes + growth > source.maxBytes()) {
+    private static long memoryBytes(Key key, Value value) {
+        return new KeyValue(key, value, Revision.ZERO, Revision.ZERO, 1, LeaseId.NONE).memoryBytes();
+    }
+
+    private void requireRoom(long bytes) throws IOException {
+        if (bytes > source.maxBytes()) {
             throw new IOException("the copies would take more than " + source.maxBytes()
                     + " bytes: raise max-size, or follow fewer namespaces");
         }
+    }
+
+    /** @param reached null in the midst of a snapshot */
+    private boolean commit(Progress from, List<Operation> writes, @Nullable FollowPosition reached) {
+        long growth = growth(writes);
         Key key = FederationKeys.position(source.name());
         Position position = reached == null
                 ? new Position(source.scope(), null, 0)

@@ -234,6 +234,65 @@ class LinkTest {
     }
 
     @Test
+    void takesASnapshotThatFitsOnlyWithoutTheOldCopies() {
+        east.follow(west, new Topology.Source("west", Map.of(SHOP, SHOP), Map.of(), 3000));
+        west.register("billing", "old", 1, InstanceStatus.UP, Map.of("a", "x".repeat(900), "b", "x".repeat(900)));
+        east.settle();
+        assertThat(east.copies(west)).containsOnlyKeys("old");
+        west.deregister("billing", "old");
+        west.register("billing", "new", 1, InstanceStatus.UP, Map.of("a", "x".repeat(900), "b", "x".repeat(900)));
+        west.compact();
+
+        east.settle();
+
+        assertThat(east.copies(west)).containsOnlyKeys("new");
+    }
+
+    @Test
+    void getsBelowItsShareByFollowingFewerNamespaces() {
+        west.publish(STAGING, "large", DocumentFormat.TEXT, "x".repeat(5000));
+        east.settle();
+        west.register("billing", "a", 1);
+
+        east.follow(west, new Topology.Source("west", Map.of(SHOP, SHOP), Map.of(), 1000));
+        east.settle();
+
+        assertThat(east.copies(west)).containsOnlyKeys("a");
+    }
+
+    @Test
+    void countsItemsThatStayBecauseTheyAreRefused() {
+        east.follow(west, new Topology.Source("west", Map.of(SHOP, SHOP), Map.of(STAGING, SHOP), 6000));
+        west.publish(STAGING, "large", DocumentFormat.TEXT, "x".repeat(5000));
+        east.settle();
+        west.follower = new Caller("east",
+                Rights.of(Role.NONE, Map.of(SHOP, List.of(new Grant(Role.READER, null, null)))),
+                Caller.Means.TOKEN, "127.0.0.1", null, SecretsRight.NONE, 0);
+        Stream.of("a", "b", "c").forEach(id -> west.register("billing", id, 1));
+
+        east.local.pass(Site.BROKEN_AFTER);
+        east.settle();
+
+        assertThat(east.copies(west)).isEmpty();
+        assertThat(east.first().link().problem()).contains("more than 6000 bytes");
+    }
+
+    @Test
+    void pilesNothingUpThroughSnapshotsThatNeverEnd() {
+        east.follow(west, new Topology.Source("west", Map.of(SHOP, SHOP), Map.of(STAGING, SHOP), 700_000));
+        for (int i = 0; i < 5; i++) {
+            west.publish(STAGING, "large-" + i, DocumentFormat.TEXT, "x".repeat(300_000));
+            west.publish(STAGING, "larger-" + i, DocumentFormat.TEXT, "x".repeat(300_000));
+            west.compact();
+            assertThat(east.ask()).isTrue();
+            west.delete(STAGING, "large-" + i);
+            west.delete(STAGING, "larger-" + i);
+        }
+
+        assertThat(east.store.view().count(FederationKeys.items("west"))).isLessThanOrEqualTo(4);
+    }
+
+    @Test
     void storesNothingOfADataCenterWithAnotherName() throws InterruptedException {
         try (Site north = new Site("north")) {
             north.register("billing", "a", 1);
