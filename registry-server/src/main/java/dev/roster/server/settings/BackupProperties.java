@@ -38,8 +38,9 @@ public record BackupProperties(@Nullable String schedule, @Nullable String to, @
             throw new IllegalArgumentException(
                     "roster.backup.keep is " + keep + ", expected 1 to " + Retention.MAX_COUNT);
         }
-        if (keepFor.isNegative() || keepFor.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("roster.backup.keep-for is " + keepFor + ", expected 0 to 36500 days");
+        if (!keepFor.isZero() && (keepFor.toMinutes() < 1 || keepFor.compareTo(LONGEST) > 0)) {
+            throw new IllegalArgumentException("roster.backup.keep-for is " + keepFor
+                    + ", expected 0, or 1 minute to 36500 days. Write the unit, such as 30d: a number alone means milliseconds");
         }
         if (schedule != null) {
             var _ = times(schedule);

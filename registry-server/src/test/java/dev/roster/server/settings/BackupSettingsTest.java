@@ -59,6 +59,10 @@ class BackupSettingsTest {
             to=b;schedule=0s                                 | not between 1s and 366d
             to=b;keep=0                                      | roster.backup.keep is 0
             to=b;keep-for=-1d                                | roster.backup.keep-for is
+            to=b;keep-for=30                                 | Write the unit, such as 30d
+            to=b;keep-for=59s                                | expected 0, or 1 minute to 36500 days
+            to=b;schedule=30                                 | an interval such as 6h
+            to=s3://bucket;s3.timeout=30                     | expected 1 second to 10 minutes
             to=gs://bucket                                   | expected a folder, or s3://bucket/prefix
             to=s3:/bucket                                    | expected a folder, or s3://bucket/prefix
             to=s3://bucket/a/../b                            | expected a folder, or s3://bucket/prefix

@@ -43,6 +43,7 @@ class FederationPropertiesTest {
             follows[0].services   | Shop                        | follows[0].services is Shop, expected a namespace
             follows[0].max-size   | 1KB                         | follows[0].max-size is 1024B, expected 1 MB or more
             followers.north       | ''                          | followers.north is empty
+            broken-after          | 30                          | broken-after is PT0.03S, expected 4 seconds to 1 hour
             broken-after          | 1s                          | broken-after is PT1S, expected 4 seconds to 1 hour
             """)
     void refusesByName(String name, String value, String message) {
