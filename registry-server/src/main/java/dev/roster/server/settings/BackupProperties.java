@@ -24,7 +24,7 @@ import org.springframework.scheduling.support.CronExpression;
  * @param keepFor Backups younger than this stay as well.
  * @param s3 How a bucket is reached.
  */
-@ConfigurationProperties("roster.backup")
+@ConfigurationProperties(value = "roster.backup", ignoreUnknownFields = false)
 public record BackupProperties(@Nullable String schedule, @Nullable String to, @DefaultValue("7") int keep,
         @DefaultValue("0s") Duration keepFor, @DefaultValue S3 s3) {
 

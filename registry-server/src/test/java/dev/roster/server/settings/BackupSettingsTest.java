@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Nothing here makes a request. */
 class BackupSettingsTest {
@@ -81,6 +83,17 @@ class BackupSettingsTest {
     void saysWhatIsWrongAndShowsNoSecret(String settings, String message) {
         assertThatThrownBy(() -> open(settings, KEYS)).hasStackTraceContaining(message)
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain("hush"));
+    }
+
+    @EnableConfigurationProperties(BackupProperties.class)
+    static class Bound {}
+
+    @Test
+    void refusesASettingThatItDoesNotKnow() {
+        new ApplicationContextRunner().withUserConfiguration(Bound.class)
+                .withPropertyValues("roster.backup.to=b", "roster.backup.keep-days=90")
+                .run(context -> assertThat(context).getFailure().rootCause()
+                        .hasMessageContaining("roster.backup.keep-days"));
     }
 
     @Test
