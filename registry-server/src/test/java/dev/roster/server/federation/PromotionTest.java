@@ -8,14 +8,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.federation.ConfigPromotion;
 import dev.roster.server.config.ConfigSecrets;
-import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.SecretForm;
-import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSet.Status;
+import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSetReviews;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
@@ -126,6 +131,39 @@ class PromotionTest {
 
         stage("orders", "a: 2\n");
 
+        assertThat(east.drafts(2)).containsOnlyKeys("orders");
+    }
+
+    @Test
+    void abandonsItsRejectedChangeSetForTheNextOneEvenInAFullNamespace() {
+        stage("billing", "b: 1\n");
+        reviews.reject(ADMIN, east.set(1).key(), east.set(1).number(), "no");
+        for (int i = 1; i < ChangeSets.MAX_OPEN; i++) {
+            east.sets.create(ADMIN, SHOP, new ChangeSet.About("of a person", null));
+        }
+
+        stage("orders", "a: 1\n");
+
+        assertThat(east.set(1).status()).isEqualTo(Status.ABANDONED);
+        assertThat(east.set(1).verdicts()).hasSize(1);
+        assertThat(east.drafts(ChangeSets.MAX_OPEN + 1)).containsOnlyKeys("orders");
+        assertThat(east.sets.pending(ADMIN, SHOP)).hasSize(ChangeSets.MAX_OPEN).first()
+                .isEqualTo(east.set(ChangeSets.MAX_OPEN + 1));
+    }
+
+    @Test
+    void leavesARejectedChangeSetInWhichAPersonHasSavedADraft() {
+        stage("billing", "b: 1\n");
+        ChangeSet set = reviews.reopen(ADMIN, east.set(1).key(), east.set(1).number());
+        set = east.sets.saveDraft(ADMIN, set.key(), set.number(),
+                new ItemChange.Publish(new ItemKey(SHOP, new ItemName("mine")),
+                        new Publication(DocumentFormat.TEXT, "text", null), new ItemChange.Expectation.Absent()));
+        set = reviews.request(ADMIN, set.key(), set.number());
+        reviews.reject(ADMIN, set.key(), set.number(), "no");
+
+        stage("orders", "a: 1\n");
+
+        assertThat(east.drafts(1)).containsOnlyKeys("billing", "mine");
         assertThat(east.drafts(2)).containsOnlyKeys("orders");
     }
 

@@ -10,9 +10,9 @@ import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,14 @@ import org.jspecify.annotations.Nullable;
  * number changes, so nobody approves of what they have not seen. Checks no access. For one thread.
  */
 public final class ProposedChangeSet {
+    /** Most rejected ones that a new change set abandons: each takes three operations of its transaction. */
+    private static final int MAX_ABANDONED = 16;
+
     private final ChangeSets sets;
     private final ReadView view;
     private final @Nullable ChangeSet before;
     private final List<ChangeSetUpdate> drafts = new ArrayList<>();
+    private final List<ChangeSet> rejected;
     private ChangeSet set;
 
     /**
@@ -48,13 +53,25 @@ public final class ProposedChangeSet {
                 ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1), 1, about,
                         Status.IN_REVIEW, author, now, author, now, List.of(), List.of(), null, null, List.of())
                 : before.with(Status.IN_REVIEW, author, now).withDrafts(List.of());
+        this.rejected = before == null ? rejected(view, namespace, author) : List.of();
     }
 
     /** Returns the change sets of an author that are neither published, abandoned nor rejected, the oldest first. */
     public static List<ChangeSet> underWay(ReadView view, NamespaceName namespace, String author) {
+        return open(view, namespace, author).filter(set -> set.status() != Status.REJECTED).toList();
+    }
+
+    private static Stream<ChangeSet> open(ReadView view, NamespaceName namespace, String author) {
         return view.read(ChangeSetKeys.allOpen(namespace), Integer.MAX_VALUE).keys().stream()
                 .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))))
-                .filter(set -> set.author().equals(author) && set.status() != Status.REJECTED).toList();
+                .filter(set -> set.author().equals(author));
+    }
+
+    /** Returns those of its author that a new change set abandons, since nobody else would. What a person has drafted stays. */
+    private static List<ChangeSet> rejected(ReadView view, NamespaceName namespace, String author) {
+        return open(view, namespace, author).filter(old -> old.status() == Status.REJECTED)
+                .filter(old -> old.drafts().stream().allMatch(draft -> draft.savedBy().equals(author)))
+                .limit(MAX_ABANDONED).toList();
     }
 
     /** Returns what to follow to learn all changes of the change sets of a namespace. */
@@ -80,7 +97,7 @@ public final class ProposedChangeSet {
      */
     public boolean add(ItemChange change) {
         if (before == null && drafts.isEmpty()
-                && view.count(ChangeSetKeys.allOpen(key().namespace())) >= ChangeSets.MAX_OPEN) {
+                && view.count(ChangeSetKeys.allOpen(key().namespace())) >= ChangeSets.MAX_OPEN && rejected.isEmpty()) {
             throw new TooManyChangeSetsException(key());
         }
         try {
@@ -106,7 +123,7 @@ public final class ProposedChangeSet {
                 drafts.isEmpty() ? Status.ABANDONED : Status.IN_REVIEW, set.author(), set.createdAt(), set.updatedBy(),
                 set.updatedAt(), set.drafts(), List.of(), null, null, List.of());
         if (before == null) {
-            return drafts.isEmpty() ? Optional.empty() : Optional.of(sets.creation(view, next, drafts));
+            return drafts.isEmpty() ? Optional.empty() : Optional.of(creation(next));
         }
         if (!hasNewDocuments && before.about().equals(next.about()) && bases(before).equals(bases(next))) {
             return Optional.empty();
@@ -124,6 +141,20 @@ public final class ProposedChangeSet {
             operations.add(new DeleteKeys(ChangeSetKeys.open(key())));
         }
         return Optional.of(new Txn(compares, operations, List.of()));
+    }
+
+    private Txn creation(ChangeSet next) {
+        Txn creation = sets.creation(view, next, drafts);
+        List<Compare> compares = new ArrayList<>(creation.compares());
+        List<Operation> operations = new ArrayList<>(creation.then());
+        for (ChangeSet old : rejected) {
+            compares.add(ChangeSetUpdate.unchanged(view, old.key()));
+            operations.add(new PutKey(ChangeSetKeys.set(old.key()), ChangeSetRecord
+                    .write(old.with(Status.ABANDONED, next.author(), next.createdAt()).withDrafts(List.of()))));
+            operations.add(new DeleteKeys(ChangeSetKeys.open(old.key())));
+            operations.add(new DeleteKeys(ChangeSetKeys.drafts(old.key())));
+        }
+        return new Txn(compares, operations, List.of());
     }
 
     private static Map<ItemName, Long> bases(ChangeSet set) {
