@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +26,9 @@ public final class Archive {
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     private static final int MAX_NOTE_BYTES = 4096;
+
+    /** Most older backups that one run tries to verify again, as long as they cannot be read. */
+    private static final int MAX_TRIED = 3;
 
     private final Storage storage;
     private final Workbench bench;
@@ -76,10 +78,7 @@ public final class Archive {
         BackupName damaged = null;
         try {
             Listing listing = listing();
-            KeptBackup older = longestUnchecked(listing, taken.name, retention).orElse(null);
-            if (older != null && !staysSound(older, warnings)) {
-                damaged = older.name();
-            }
+            damaged = verifyOneAgain(longestUnchecked(listing, taken.name, retention), warnings);
             prune(listing, damaged, taken.name, retention, deleted);
         } catch (IOException e) {
             warnings.add("Old backups could not be deleted: " + explain(e));
@@ -115,26 +114,31 @@ public final class Archive {
     }
 
     /** Among those that are to stay. */
-    private static Optional<KeptBackup> longestUnchecked(Listing listing, BackupName added, Retention retention) {
+    private static List<KeptBackup> longestUnchecked(Listing listing, BackupName added, Retention retention) {
         List<KeptBackup> own = listing.backupsOf(added.cluster());
         Predicate<BackupName> outdated = retention.outdated(own, added);
         return own.stream().filter(KeptBackup::isVerified)
                 .filter(backup -> !backup.name().equals(added) && !outdated.test(backup.name()))
-                .min(Comparator.comparing((KeptBackup backup) -> Objects.requireNonNull(backup.checked()))
-                        .thenComparing(KeptBackup::name));
+                .sorted(Comparator.comparing((KeptBackup backup) -> Objects.requireNonNull(backup.checked()))
+                        .thenComparing(KeptBackup::name))
+                .limit(MAX_TRIED).toList();
     }
 
-    private boolean staysSound(KeptBackup older, List<String> warnings) {
-        try (Draft draft = bench.draft(older.bytes())) {
-            fetch(older, draft.path());
-            writeReceipt(older.name(), Fingerprint.ofBytes(draft.path()));
-        } catch (DamagedBackupException e) {
-            warnings.add(explain(e));
-            return false;
-        } catch (IOException | UnusableBackupException e) {
-            warnings.add(older.name() + " could not be verified again: " + explain(e));
+    /** Verifies the first that can be read, and returns its name if it is damaged. */
+    private @Nullable BackupName verifyOneAgain(List<KeptBackup> candidates, List<String> warnings) {
+        for (KeptBackup older : candidates) {
+            try (Draft draft = bench.draft(older.bytes())) {
+                fetch(older, draft.path());
+                writeReceipt(older.name(), Fingerprint.ofBytes(draft.path()));
+                return null;
+            } catch (DamagedBackupException e) {
+                warnings.add(explain(e));
+                return older.name();
+            } catch (IOException | UnusableBackupException e) {
+                warnings.add(older.name() + " could not be verified again: " + explain(e));
+            }
         }
-        return true;
+        return null;
     }
 
     /** @param damaged does not count, though the listing says so */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,32 @@ class ArchiveTest {
 
         assertThat(kept.add(2).warnings()).containsExactly(first + " could not be verified again: silent.");
         assertThat(kept.archive.list()).hasSize(2).allMatch(KeptBackup::isVerified);
+    }
+
+    @Test
+    void checksTheNextBackupWhenOneCannotBeRead() throws IOException {
+        BackupName first = add(9);
+        kept.fault = (verb, name) -> {
+            if (verb.equals("get") && name.equals(first.toString())) {
+                throw new IOException("silent");
+            }
+        };
+        BackupName second = add(9);
+        kept.damage(second);
+
+        assertThat(kept.add(9).damaged()).isEqualTo(second);
+    }
+
+    @Test
+    void triesOnlyAFewBackupsThatCannotBeRead() throws IOException {
+        List<String> old = Stream.of(add(9), add(9), add(9), add(9)).map(BackupName::toString).toList();
+        kept.fault = (verb, name) -> {
+            if (verb.equals("get") && old.contains(name)) {
+                throw new IOException("silent");
+            }
+        };
+
+        assertThat(kept.add(9).warnings()).hasSize(3).doesNotHaveDuplicates();
     }
 
     @Test
