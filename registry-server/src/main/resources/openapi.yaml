@@ -5125,7 +5125,8 @@ paths:
       summary: What has changed, for a data center that follows this one
       description: >-
         Clusters ask this of one another. It waits for up to a second if nothing has changed. Where the changes since the position cannot be
-        told, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Role reader.
+        told, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Any role;
+        namespaces that it may not read are left out, and named in `refused`.
       requestBody:
         required: true
         content:

@@ -82,7 +82,10 @@ public final class ChangeExport {
         Map<String, Place> refused = new TreeMap<>();
         List<NamespaceName> services = readable(caller, "services", request.services(), Kind.SERVICES, refused);
         List<NamespaceName> configs = readable(caller, "configs", request.configs(), Kind.ITEMS, refused);
-        if (services.isEmpty() && configs.isEmpty()) {
+        // A follower has to learn that it may read nothing any more, or it would keep its stand-ins for good.
+        boolean named = request.follower() != null
+                && caller.name().equals(topology.followers().get(request.follower()));
+        if (services.isEmpty() && configs.isEmpty() && (refused.isEmpty() || !named)) {
             refused.values().forEach(place -> caller.require(Role.READER, place));
             throw new InvalidArgumentException("services", "no namespace", "a namespace in services or configs");
         }
@@ -156,8 +159,13 @@ public final class ChangeExport {
     private Optional<FollowedChanges> changes(Question question, Revision after, Revision present) {
         List<KeyRange> ranges = Stream.concat(question.services.stream().map(RegistryChanges::range),
                 question.configs.stream().map(ConfigChanges::range)).toList();
-        Semaphore changed = new Semaphore(0);
         ExportPage page = new ExportPage(question.name, question.refused);
+        if (ranges.isEmpty()) {
+            pause();
+            return Optional
+                    .of(page.changes(new FollowPosition(question.history, present.value(), null), true, Duration.ZERO));
+        }
+        Semaphore changed = new Semaphore(0);
         try (ChangeCursor cursor = store.cursor(ranges, after, changed::release)) {
             Revision end = present;
             Duration waited = Duration.ZERO;
@@ -174,6 +182,15 @@ public final class ChangeExport {
                     ? Optional.empty()
                     : Optional.of(page.changes(new FollowPosition(question.history, told.value(), null),
                             !end.isAfter(told), waited));
+        }
+    }
+
+    /** A follower asks again at once, also one that may read nothing. */
+    private void pause() {
+        try {
+            Thread.sleep(patience);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -9,7 +9,9 @@ import dev.roster.api.federation.FollowPosition;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.fixture.Callers;
 import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
 import dev.roster.server.security.Rights;
@@ -217,6 +219,25 @@ class LinkTest {
         east.settle();
         assertThat(east.drafts(1)).containsEntry("orders", "a: 2\n");
         assertThat(east.first().link().problem()).isNull();
+    }
+
+    @Test
+    void dropsTheStandInsWhenEveryNamespaceIsRefused() {
+        west.register("billing", "a", 1);
+        east.settle();
+        Caller whole = west.follower;
+        west.follower = Callers.of(Role.NONE);
+
+        east.settle();
+        assertThat(east.healthy("billing")).isEmpty();
+        assertThat(east.first().link().problem()).isEqualTo("the token may not read configs/staging, services/shop");
+        assertThat(east.answers.getLast().current()).isTrue();
+        assertThatThrownBy(() -> west.answer(new FollowRequest("south", List.of("shop"), null, null, null)))
+                .isInstanceOf(ForbiddenException.class);
+
+        west.follower = whole;
+        east.settle();
+        assertThat(east.healthy("billing")).containsExactly("west:a");
     }
 
     @Test

@@ -34,8 +34,9 @@ final class DataCenterController {
         return report.get(caller);
     }
 
+    /** The export checks each namespace, and tells a follower that has lost its last right so. */
     @PostMapping(path = "/changes", consumes = MediaType.APPLICATION_JSON_VALUE)
-    @RequiresRole(value = Role.READER, anywhere = true)
+    @RequiresRole(Role.NONE)
     @NotAudited(because = "it only reads")
     FollowedChanges changes(Caller caller, @RequestBody FollowRequest body) {
         return export.answer(caller, body);
