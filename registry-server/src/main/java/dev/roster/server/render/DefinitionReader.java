@@ -41,9 +41,11 @@ final class DefinitionReader {
 
     private final Path file;
     private final Path folder;
+    private final Map<String, String> templates;
     private final Map<String, ScalarNode> values = new HashMap<>();
 
-    private DefinitionReader(Path folder, Path file) {
+    private DefinitionReader(Path folder, Map<String, String> templates, Path file) {
+        this.templates = templates;
         this.folder = folder;
         this.file = file;
     }
@@ -61,16 +63,33 @@ final class DefinitionReader {
         try (Stream<Path> entries = Files.list(folder)) {
             requireProtected(folder);
             List<FileDefinition> all = new ArrayList<>();
-            for (Path file : entries.sorted().toList()) {
+            List<Path> files = entries.sorted().toList();
+            Map<String, String> templates = templates(folder, files);
+            for (Path file : files) {
                 Matcher name = FILE_NAME.matcher(String.valueOf(file.getFileName()));
                 if (name.matches()) {
-                    add(all, new DefinitionReader(folder, file).read(name.group(1)), file);
+                    add(all, new DefinitionReader(folder, templates, file).read(name.group(1)), file);
                 }
             }
             return List.copyOf(all);
         } catch (IOException e) {
             throw new InvalidDefinitionException("The definitions in " + folder + " can't be read: " + e + ".");
         }
+    }
+
+    /** Returns the sources by name. Any may be included by a name that is computed, so all are checked now, and none is read later. */
+    private static Map<String, String> templates(Path folder, List<Path> files) throws IOException {
+        Map<String, String> templates = new HashMap<>();
+        for (Path file : files) {
+            String name = String.valueOf(file.getFileName());
+            if (name.endsWith(".ftl") && !name.startsWith(".")) {
+                requireProtected(file);
+                String source = Files.readString(file);
+                var _ = new FileTemplate(folder, Map.of(name, source), name, Syntax.TEXT);
+                templates.put(name, source);
+            }
+        }
+        return templates;
     }
 
     private static void add(List<FileDefinition> all, FileDefinition next, Path file) {
@@ -146,13 +165,11 @@ final class DefinitionReader {
         String word = text("syntax", "");
         Syntax syntax = Arrays.stream(Syntax.values()).filter(one -> one.toString().equals(word)).findFirst()
                 .orElseThrow(() -> invalid("syntax", "one of " + List.of(Syntax.values())));
-        String expected = "the name of a file in " + folder;
-        Path template = path("template", expected);
-        if (!template.startsWith(folder) || !Files.isRegularFile(template)) {
-            throw invalid("template", expected);
+        String name = text("template", "");
+        if (!templates.containsKey(name)) {
+            throw invalid("template", "the name of a file in " + folder + " that ends with .ftl");
         }
-        requireProtected(template);
-        return new FileTemplate(folder, folder.relativize(template).toString(), syntax);
+        return new FileTemplate(folder, templates, name, syntax);
     }
 
     private Path to() {

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FileKeeper.class);
 
+    private static final Duration LOOK_AT_STREAM = Duration.ofSeconds(1);
+
     private final FileDefinition file;
     private final RosterClient client;
     private final LongSupplier nanoTime;
@@ -102,6 +104,7 @@ final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
     void keep(Consumer<FileReport> told) throws InterruptedException {
         while (true) {
             begin();
+            boolean refused = inputs.isStreamRefused();
             FileReport made = attempt();
             report = made;
             told.accept(made);
@@ -109,7 +112,7 @@ final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
                 Thread.sleep(file.settle());
             }
             end(made.outcome().isCurrent());
-            awaitDue();
+            awaitDue(refused);
         }
     }
 
@@ -217,12 +220,13 @@ final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
         }
     }
 
-    private void awaitDue() throws InterruptedException {
+    /** Waits for the schedule, or until the server begins to refuse the stream. */
+    private void awaitDue(boolean refusedBefore) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             long left = schedule.left(nanoTime.getAsLong()).orElse(Long.MAX_VALUE);
-            while (left > 0) {
-                var _ = wake.awaitNanos(left);
+            while (left > 0 && (refusedBefore || !inputs.isStreamRefused())) {
+                var _ = wake.awaitNanos(Math.min(left, LOOK_AT_STREAM.toNanos()));
                 left = schedule.left(nanoTime.getAsLong()).orElse(Long.MAX_VALUE);
             }
         } finally {

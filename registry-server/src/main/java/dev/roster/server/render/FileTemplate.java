@@ -1,6 +1,7 @@
 package dev.roster.server.render;
 
 import dev.roster.server.render.FileReport.Outcome;
+import freemarker.cache.StringTemplateLoader;
 import freemarker.cache.StrongCacheStorage;
 import freemarker.core.InvalidReferenceException;
 import freemarker.core.ParseException;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -25,24 +27,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed template. It reaches what {@link TemplateFunctions} give it and the files of its folder, and nothing else. */
+/** A parsed template. It reaches what {@link TemplateFunctions} give it and the templates beside it, and nothing else. */
 final class FileTemplate {
 
     /** Sixteen of the largest documents; more comes of a loop without an end. */
     static final int MAX_CHARACTERS = 16 * 1024 * 1024;
 
+    /** For a run that is interrupted to end. One that is within a regular expression does not notice. */
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(1);
+
     private final GuardedOutput output;
     private final Template template;
+    private @Nullable Thread lastRun;
 
     /**
      * Parses a template.
      *
+     * @param sources by name: its own, and all that it may include
      * @throws InvalidDefinitionException if it is none
      */
-    FileTemplate(Path folder, String name, Syntax syntax) throws IOException {
+    FileTemplate(Path folder, Map<String, String> sources, String name, Syntax syntax) throws IOException {
         output = new GuardedOutput(syntax);
         Configuration settings = new Interruptible();
-        settings.setDirectoryForTemplateLoading(folder.toFile());
+        StringTemplateLoader loader = new StringTemplateLoader();
+        sources.forEach(loader::putTemplate);
+        settings.setTemplateLoader(loader);
         settings.setCacheStorage(new StrongCacheStorage());
         settings.setTemplateUpdateDelayMilliseconds(Long.MAX_VALUE);
         settings.setLocalizedLookup(false);
@@ -69,10 +78,14 @@ final class FileTemplate {
         }
     }
 
-    /** Returns the content of the file. The inputs are asked by another thread, which has ended when this returns. */
+    /** Returns the content of the file. The inputs are asked by another thread, which asks no more when this returns. */
     String render(Inputs inputs, Duration limit) throws RenderFailure, InterruptedException {
+        if (lastRun != null && lastRun.isAlive()) {
+            throw failure(template.getName() + " still runs, though it was stopped. Look at its regular expressions");
+        }
         FutureTask<String> run = new FutureTask<>(() -> process(inputs));
         Thread thread = Thread.ofPlatform().daemon().name("roster-render-template").start(run);
+        lastRun = thread;
         try {
             return run.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -85,7 +98,7 @@ final class FileTemplate {
                     String.valueOf(e.getCause()));
         } finally {
             run.cancel(true);
-            thread.join();
+            thread.join(STOP_PATIENCE);
         }
     }
 
@@ -100,9 +113,6 @@ final class FileTemplate {
             throw failure(template.getName() + ": " + e.getMessage());
         } catch (StackOverflowError e) {
             throw failure(template.getName() + ": a macro or function calls itself without an end");
-        }
-        if (content.text.indexOf(Syntax.MASKED) >= 0) {
-            throw failure(template.getName() + ": " + Syntax.MASKED_REFUSAL);
         }
         return content.text.toString();
     }

@@ -83,6 +83,11 @@ final class FollowedInputs implements Inputs, AutoCloseable {
         keysRead.clear();
         untold.clear();
         kept.clear();
+        boolean refused = isStreamRefused();
+        if (refused) {
+            dropForbidden(services, this::askForService);
+            dropForbidden(configs, this::askForItem);
+        }
         String content;
         try {
             content = file.template().render(this, file.timeout());
@@ -94,11 +99,43 @@ final class FollowedInputs implements Inputs, AutoCloseable {
             throw e;
         }
         requireTold();
+        if (refused) {
+            throw new RenderFailure(Outcome.WAITING,
+                    "the server refuses the stream of changes, though not for a name of this file");
+        }
         dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
         dropUnread(configs, configsRead.keySet(), Watched::close);
         dropUnread(services, servicesRead.keySet(), Watched::close);
         lastCallable.keySet().retainAll(services.keySet());
         return content;
+    }
+
+    /** Tells whether the file depends on a stream that the server refuses, of which the client tells no listener. */
+    boolean isStreamRefused() {
+        return !(services.isEmpty() && configs.isEmpty())
+                && client.watch().status().failure() instanceof RosterRejectedException;
+    }
+
+    /** Frees the stream of names that were followed while no server could be asked, or whose right was taken away since. */
+    private static <T> void dropForbidden(Map<Name, Watched<T>> followed, Consumer<Name> asking) {
+        for (Name name : List.copyOf(followed.keySet())) {
+            try {
+                asking.accept(name);
+            } catch (RosterRejectedException _) {
+                Objects.requireNonNull(followed.remove(name)).close();
+            } catch (RosterException _) {
+                // The server has gone meanwhile: the next run asks again.
+                return;
+            }
+        }
+    }
+
+    private void askForService(Name name) {
+        var _ = in(name).registry().find(name.name());
+    }
+
+    private void askForItem(Name name) {
+        var _ = in(name).configs().find(name.name());
     }
 
     /** Returns the services that the last run has rendered with instances that they had before. */
@@ -160,7 +197,7 @@ final class FollowedInputs implements Inputs, AutoCloseable {
 
     private Optional<ServiceInstances> service(Name name) throws TemplateRefusal {
         RosterClient there = in(name);
-        return read(name, services, servicesRead, () -> there.registry().find(name.name()),
+        return read(name, services, servicesRead, () -> askForService(name),
                 () -> there.watch().service(name.name(), _ -> changes.serviceChanged()));
     }
 
@@ -168,7 +205,7 @@ final class FollowedInputs implements Inputs, AutoCloseable {
     public Optional<ConfigItem> config(@Nullable String namespace, String item) throws TemplateRefusal {
         Name name = name("item", namespace, item);
         RosterClient there = in(name);
-        return read(name, configs, configsRead, () -> there.configs().find(item),
+        return read(name, configs, configsRead, () -> askForItem(name),
                 () -> there.watch().config(item, _ -> changes.changed())).map(ConfigState::item);
     }
 

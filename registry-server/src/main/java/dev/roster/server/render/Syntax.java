@@ -9,11 +9,6 @@ import java.util.regex.Pattern;
 enum Syntax {
     NGINX, HAPROXY, ENV, JSON, YAML, TOML, PROPERTIES, TEXT;
 
-    /** What a caller without the right to read secrets is told in place of one. */
-    static final String MASKED = "{cipher}***";
-
-    static final String MASKED_REFUSAL = "a secret is masked. Use a token that may read the secrets of its namespace";
-
     /** Ends no word, quote or line and begins no variable or comment, be it within quotes or outside. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:/@+\\[\\]-]*");
 
@@ -21,9 +16,6 @@ enum Syntax {
 
     /** Returns a value that is to be written as it is. */
     String plain(String value) throws TemplateRefusal {
-        if (value.contains(MASKED)) {
-            throw new TemplateRefusal(MASKED_REFUSAL);
-        }
         if (this == TEXT) {
             return line(value);
         }

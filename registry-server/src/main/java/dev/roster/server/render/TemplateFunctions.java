@@ -28,6 +28,9 @@ final class TemplateFunctions {
     /** The share of the heaviest instance: within what nginx and HAProxy take as a weight. */
     private static final int FULL_SHARE = 100;
 
+    /** What a caller without the right to read secrets is told in place of one. */
+    private static final String MASKED = "{cipher}***";
+
     private final Inputs inputs;
     private final GuardedOutput output;
     private final Set<Instance> given = new LinkedHashSet<>();
@@ -62,6 +65,10 @@ final class TemplateFunctions {
 
     private static void add(Map<String, TemplateMethodModelEx> all, String function, Lookup lookup) {
         all.put(function, arguments -> {
+            if (Thread.currentThread().isInterrupted()) {
+                // A run that was given up: the inputs belong to the file's own thread again.
+                throw new TemplateRefusal("the template was stopped");
+            }
             if (arguments.isEmpty() || arguments.size() > 2) {
                 throw new TemplateRefusal(function + " takes a name, and a namespace if it is another one");
             }
@@ -126,11 +133,11 @@ final class TemplateFunctions {
     }
 
     private static Map<String, Object> item(ConfigItem item) {
-        return new TreeMap<>(Map.of("content", item.content(), "version", item.version(), "format",
+        return new TreeMap<>(Map.of("content", unlessMasked(item.content()), "version", item.version(), "format",
                 item.format().name().toLowerCase(Locale.ROOT)));
     }
 
-    private @Nullable Map<String, String> properties(@Nullable String namespace, String name) throws TemplateRefusal {
+    private @Nullable Map<String, Object> properties(@Nullable String namespace, String name) throws TemplateRefusal {
         ConfigItem item = inputs.config(namespace, name).orElse(null);
         if (item == null) {
             return null;
@@ -141,10 +148,10 @@ final class TemplateFunctions {
             throw new TemplateRefusal("the item '" + name + "' is XML or plain text, or has too many properties."
                     + " Read it as config(…).content");
         }
-        Map<String, String> properties = new LinkedHashMap<>();
+        Map<String, Object> properties = new LinkedHashMap<>();
         // Later documents are for profiles, of which a file has none.
         read.properties().stream().filter(property -> property.document() == 0)
-                .forEach(property -> properties.put(property.path(), property.value()));
+                .forEach(property -> properties.put(property.path(), unlessMasked(property.value())));
         return properties;
     }
 
@@ -155,6 +162,14 @@ final class TemplateFunctions {
                     text(entry));
         }
         return values;
+    }
+
+    /** Returns a text, or what fails as soon as a template looks at it: once it is transformed, the mask can't be told. */
+    private static Object unlessMasked(String text) {
+        TemplateScalarModel masked = () -> {
+            throw new TemplateRefusal("a secret is masked. Use a token that may read the secrets of its namespace");
+        };
+        return text.contains(MASKED) ? masked : text;
     }
 
     private static String text(KeyEntry entry) throws TemplateRefusal {

@@ -79,6 +79,17 @@ class DefinitionReaderTest {
         assertRefused("chmod o-w");
     }
 
+    @Test
+    void holdsIncludedTemplatesToTheSameRules() throws IOException {
+        folder.define("a", "<#include 'part.ftl'>");
+        Path part = Files.writeString(folder.path().resolve("part.ftl"), "<#lisst x>");
+        assertRefused("part.ftl, line 1");
+
+        Files.setPosixFilePermissions(Files.writeString(part, "fine"), PosixFilePermissions.fromString("rw-rw-rw-"));
+
+        assertRefused("chmod o-w " + part);
+    }
+
     private void assertRefused(String message) {
         assertThatThrownBy(() -> DefinitionReader.readAll(folder.path())).isInstanceOf(InvalidDefinitionException.class)
                 .hasMessageContaining(message);

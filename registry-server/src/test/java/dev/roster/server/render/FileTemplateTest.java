@@ -2,6 +2,7 @@ package dev.roster.server.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.registry.InstanceStatus;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,7 +150,8 @@ class FileTemplateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"${properties('app').password}", "${quote(properties('app').password)}",
-            "${config('app').content?no_esc}"})
+            "${config('app').content?no_esc}", "${quote(properties('app').password?url)}",
+            "${quote(config('app').content?upper_case)}"})
     void neverWritesAMaskedSecret(String template) {
         inputs.withItem("app", ConfigFormat.YAML, "password: \"{cipher}***\"");
 
@@ -192,6 +195,19 @@ class FileTemplateTest {
                 .hasMessageContaining("stopped after its timeout");
     }
 
+    @Test
+    void givesUpARunThatDoesNotStopAndBeginsNoSecondBesideIt() throws Exception {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        inputs.withKey("k", "v").beforeEachKey(end::join);
+        FileTemplate template = template(Syntax.TEXT, "${key('k')}");
+
+        assertThatThrownBy(() -> template.render(inputs, Duration.ofMillis(500))).hasMessageContaining("stopped after");
+        assertThatThrownBy(() -> template.render(inputs, PATIENCE)).hasMessageContaining("still runs");
+        end.complete(null);
+
+        await().ignoreExceptions().until(() -> template.render(inputs, PATIENCE).equals("v"));
+    }
+
     private String sample(String name) throws Exception {
         return DefinitionReader.readAll(SAMPLES.resolve(name)).getFirst().template().render(inputs, PATIENCE);
     }
@@ -202,7 +218,8 @@ class FileTemplateTest {
 
     private FileTemplate template(Syntax syntax, String text) throws Exception {
         Files.writeString(folder().resolve("t.ftl"), text);
-        return new FileTemplate(folder(), "t.ftl", syntax);
+        Files.writeString(folder().resolve("t.yaml"), "{template: t.ftl, to: ../t, syntax: " + syntax + "}");
+        return DefinitionReader.readAll(folder()).getFirst().template();
     }
 
     private Path folder() throws Exception {

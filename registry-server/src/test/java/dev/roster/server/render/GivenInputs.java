@@ -21,6 +21,7 @@ final class GivenInputs implements Inputs {
     private final List<Instance> instances = new ArrayList<>();
     private final Map<String, ConfigItem> items = new HashMap<>();
     private final Map<String, KeyEntry> keys = new TreeMap<>();
+    private Runnable beforeKey = () -> {};
 
     static Instance instance(String service, String id, String host, InstanceStatus status, double weight,
             Map<String, String> metadata) {
@@ -41,6 +42,10 @@ final class GivenInputs implements Inputs {
     GivenInputs withItem(String name, ConfigFormat format, String content) {
         items.put(name, new ConfigItem("default", name, format, content, 1, "", null, Instant.EPOCH, "admin", 1));
         return this;
+    }
+
+    void beforeEachKey(Runnable action) {
+        beforeKey = action;
     }
 
     GivenInputs withKey(String key, String value) {
@@ -65,6 +70,7 @@ final class GivenInputs implements Inputs {
 
     @Override
     public Optional<KeyEntry> key(@Nullable String namespace, String key) {
+        beforeKey.run();
         return Optional.ofNullable(keys.get(key));
     }
 

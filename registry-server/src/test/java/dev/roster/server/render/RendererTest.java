@@ -7,6 +7,10 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.registry.DrainResult;
 import dev.roster.api.registry.InstanceRegistration;
+import dev.roster.api.security.ApplicationRequest;
+import dev.roster.api.security.ApplicationTokenRequest;
+import dev.roster.api.security.Grant;
+import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.Credentials;
@@ -174,6 +178,33 @@ class RendererTest extends ServerTest {
         awaitOutcome(start(), Outcome.TEMPLATE_FAILED);
 
         awaitContent(other, "a ");
+    }
+
+    @Test
+    void aRightThatIsTakenAwayStopsItsOwnFileAloneUntilItIsBack() throws IOException {
+        register("orders", "a");
+        admin.configs().create("site", new PublishRequest(ConfigFormat.YAML, "title: one", null));
+        admin.grants().putApplication(namespace, "proxy", new ApplicationRequest(null));
+        String holder = "application:" + namespace + ":proxy";
+        GrantsRequest site = new GrantsRequest(List.of(new Grant(Role.READER, Grant.Kind.ITEMS, "site")), null);
+        admin.grants().putGrants(namespace, holder, site);
+        String token = admin.as(() -> Credentials.user("admin", adminPassword())).grants()
+                .issueToken(namespace, "proxy", new ApplicationTokenRequest("render", null, null, null)).secret();
+        Path file = folder.define("f", "${properties('site').title}", QUICK);
+        Path other = folder.define("other", HOSTS.formatted("orders"), QUICK);
+        Renderer renderer = open(Renderer.start(folder.path(), open(client(token).build()), meters));
+        awaitContent(file, "one");
+        awaitContent(other, "a ");
+
+        admin.grants().deleteGrants(namespace, holder);
+        awaitOutcome(renderer, Outcome.TEMPLATE_FAILED);
+        assertThat(renderer.reports().getFirst().text()).contains("refuses the item 'site'");
+        register("orders", "b");
+        awaitContent(other, "a b ");
+
+        admin.configs().publish("site", 1, new PublishRequest(ConfigFormat.YAML, "title: two", null));
+        admin.grants().putGrants(namespace, holder, site);
+        awaitContent(file, "two");
     }
 
     @Test
