@@ -199,7 +199,8 @@ class ClusterAlertsIT {
                 "\"2\"");
         admin.expect(200, member, "PUT", DEFAULT + "/configs/planned",
                 "{\"format\": \"text\", \"content\": \"sooner\"}", "If-Match", "\"1\"");
-        prometheus.awaitFiring("RosterPublicationFailed", first);
+        // Any member may be the one that finds it due.
+        prometheus.awaitFiring("RosterPublicationFailed");
     }
 
     private void followABrokenRepository() {
@@ -287,6 +288,7 @@ class ClusterAlertsIT {
     /** The second member may write files of the log, which have 16 MiB, but none as large as a snapshot. */
     @Test
     @Order(5)
+    @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
     @Provokes({"RosterKeysRefused", "RosterStoreFills", "RosterSnapshotFails", "RosterRequestsFail",
             "RosterAuditIncomplete"})
     void theStoreIsFilled() throws Exception {

@@ -123,7 +123,7 @@ final class Prometheus implements AutoCloseable {
         return ask("rules").path("groups").valueStream().flatMap(group -> group.path("rules").valueStream()).toList();
     }
 
-    /** Waits for an alert about a whole cluster. */
+    /** Waits for an alert about a whole cluster, or about whichever member. */
     void awaitFiring(String alert) {
         awaitFiring(alert, "", () -> {});
     }
@@ -154,7 +154,7 @@ final class Prometheus implements AutoCloseable {
         return ask("alerts").path("alerts").valueStream()
                 .filter(one -> one.path("state").asString().equals("firing")
                         && one.at("/labels/alertname").asString().equals(alert)
-                        && one.at("/labels/instance").asString("").equals(instance))
+                        && (instance.isEmpty() || one.at("/labels/instance").asString("").equals(instance)))
                 .findFirst();
     }
 
