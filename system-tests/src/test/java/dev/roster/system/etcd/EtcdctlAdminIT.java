@@ -133,7 +133,10 @@ class EtcdctlAdminIT {
     void aSnapshotIsABackupForRosterAndNoDatabaseOfEtcd(@TempDir Path folder) throws Exception {
         String text = assertSame(t -> {
             t.mask("(etcd|roster)\\.db", "<file>");
+            // A file of less than two pages is refused for its size, before anybody looks into it.
+            asAdmin(t, "put snapshot-ballast " + "x".repeat(16_384));
             asAdmin(t, "snapshot save " + folder.resolve(t.side().name() + ".db"));
+            asAdmin(t, "del snapshot-ballast");
         });
         Path saved = folder.resolve("roster.db");
 
