@@ -141,12 +141,19 @@ cluster_restart() {
   exec_member "$number" "$@"
 }
 
-# remember_options NAME OPTION…: one in a line, for an upgrade. They may hold secrets.
+# remember_options NAME OPTION…: one in a line, and the folder for data, for an upgrade. They may hold secrets.
 remember_options() {
   mkdir -p "$run"
+  printf '%s\n' "$data" >"$run/$1.data"
   options_file=$run/$1.options
   shift
   (umask 077 && printf '%s\n' "$@" >"$options_file")
+}
+
+# recall_data NAME: a member goes on with its data, whatever ROSTER_DATA says in this terminal.
+recall_data() {
+  [ ! -f "$run/$1.data" ] || data=$(cat "$run/$1.data")
+  [ -f "$data/join-token" ] || fail "$1 has no data in $data: set ROSTER_DATA as it was at its start"
 }
 
 # cluster_upgrade OPTION…: any cluster if --restart says how, else the three members on this machine.
@@ -160,6 +167,7 @@ cluster_upgrade() {
           fail "member-$number does not run. Start it, or say how to restart the members of another cluster: --restart=…"
         [ -f "$run/member-$number.options" ] ||
           say "member-$number was started by an older bin/roster: it will come back without options, if it was given any"
+        recall_data "member-$number"
         [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
       done
       build_server
@@ -185,6 +193,7 @@ cluster_upgrade() {
 # cluster_replace NUMBER: stops a member, and starts it with the options that it had. It outlives this script.
 cluster_replace() {
   number=$1
+  recall_data "member-$number"
   build_server
   if pid=$(running "member-$number"); then
     kill -TERM "$pid"

@@ -291,6 +291,20 @@ class LauncherTest {
     }
 
     @Test
+    void replacesAMemberOnItsOwnDataOrNotAtAll() {
+        startCluster();
+        project.write(".roster/run/member-2.data", "elsewhere\n");
+
+        assertThat(project.run("cluster", "replace", "member-2").output()).contains("has no data in elsewhere");
+        assertThat(project.run("cluster", "restart", "2").output()).contains("member-2 runs already");
+
+        project.write("elsewhere/join-token", "token");
+        project.run("cluster", "replace", "member-2");
+        await().untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
+                .contains("--roster.data-dir=elsewhere/member-2"));
+    }
+
+    @Test
     void stopEndsTheClusterInAnOrderlyWay() {
         var cluster = startCluster();
 
