@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(name = "admin-password", description = "Says the password that this member has made up for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
 final class AdminPasswordCommand implements Callable<String> {
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The data of the member; data if none is given.")
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", defaultValue = "${env:ROSTER_DATADIR:-data}", description = "The data of the member; ROSTER_DATADIR or data if none is given.")
     private Path directory = Path.of("data");
 
     @Override
