@@ -561,6 +561,7 @@
                     <systemPropertyVariables>
                         <!-- Builds that tests start find the libraries of others here. -->
                         <roster.local-repository>${settings.localRepository}</roster.local-repository>
+                        <roster.version>${project.version}</roster.version>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
