@@ -6,12 +6,16 @@
 # run time on its PATH; docker/build-local-base makes one without a registry. No step needs a shell in it. docker/README.md says how to
 # run the image and why it is as it is.
 ARG JDK=eclipse-temurin:25.0.5.1_2-jdk-noble@sha256:c7eef3dfeb81468533ea48c67bddaa8c7ca916454259e4d0d734d12bcff8e125
-ARG BASE=minimal
+ARG BASE=
 
-# 1. The run time, on nothing.
-FROM ${JDK} AS runtime
+# 1. The run time, on nothing. Docker's old builder goes through these stages even if BASE is given. So they stand on BASE then, and
+#    make nothing: ONBUILD runs only in a stage that stands on 'jdk'.
+FROM ${BASE:-$JDK} AS jdk
 COPY packaging/modules packaging/make-runtime packaging/make-image-root /build/
-RUN sh /build/make-image-root "$JAVA_HOME" /image
+ONBUILD RUN sh /build/make-image-root "$JAVA_HOME" /image
+
+FROM ${BASE:-jdk} AS runtime
+WORKDIR /image
 
 FROM scratch AS minimal
 COPY --from=runtime /image/ /
@@ -20,13 +24,13 @@ ENV JAVA_HOME=/opt/java \
     LANG=C.UTF-8
 
 # 2. Apart by how often they change: libraries seldom, our classes always.
-FROM ${BASE} AS layers
+FROM ${BASE:-minimal} AS layers
 COPY registry-server/target/registry-server-*-exec.jar /build/roster.jar
 WORKDIR /build/data
 RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layers", "--destination", "/build/layers"]
 
 # 3. The image, but for the cache: '--target small' ends here.
-FROM ${BASE} AS small
+FROM ${BASE:-minimal} AS small
 COPY registry-server/jvm.options LICENSE NOTICE /opt/roster/
 COPY --from=layers /build/layers/dependencies/ /opt/roster/
 COPY --from=layers /build/layers/snapshot-dependencies/ /opt/roster/

@@ -16,7 +16,7 @@ x-member: &member
     context: ..
     dockerfile: docker/Dockerfile
     args:
-      BASE: ${ROSTER_BASE:-minimal}
+      BASE: ${ROSTER_BASE:-}
   read_only: true
   tmpfs:
     - /tmp

@@ -12,12 +12,10 @@ class BaseImageTest {
 
     @Test
     void isNamedByItsDigestEverywhere() throws IOException {
-        var base = found("Dockerfile", "(?m)^ARG BASE=(\\S+)$");
-
         assertThat(found("Dockerfile", "(?m)^ARG JDK=(\\S+)$"))
                 .matches("eclipse-temurin:25\\.[^@]+-jdk[^@]*@sha256:[0-9a-f]{64}");
-        assertThat(found("Dockerfile", "(?m)^FROM scratch AS (\\S+)$")).isEqualTo(base);
-        assertThat(found("compose.yaml", "BASE: \\$\\{ROSTER_BASE:-([^}]+)}")).isEqualTo(base);
+        assertThat(found("Dockerfile", "(?m)^ARG BASE=(.*)$")).as("another base").isEmpty();
+        assertThat(found("compose.yaml", "BASE: \\$\\{ROSTER_BASE:-([^}]*)}")).isEmpty();
     }
 
     private static String found(String file, String pattern) throws IOException {

@@ -54,10 +54,8 @@ class ContainerImageIT {
         if (local) {
             Docker.command(List.of("docker/build-local-base", LOCAL_BASE));
         }
-        // The old builder would also run the stages that the image does not need, and fetch the JDK for them.
-        Docker.command(List.of("env", "DOCKER_BUILDKIT=1", "docker", "build", "--quiet", "--file", "docker/Dockerfile",
-                "--build-arg",
-                local ? "BASE=" + LOCAL_BASE : "JDK=" + USUAL_JDK, "--tag", IMAGE, "."));
+        var from = local ? "BASE=" + LOCAL_BASE : "JDK=" + USUAL_JDK;
+        Docker.run("build", "--quiet", "--file", "docker/Dockerfile", "--build-arg", from, "--tag", IMAGE, ".");
     }
 
     @BeforeEach
