@@ -11,6 +11,9 @@ import java.nio.file.Path;
 
 /** Where a backup lies on its way to and from a storage, and where it is tried out. */
 public final class Workbench {
+    /** For the scratch store, beside a member that serves. */
+    private static final long ROOM = Runtime.getRuntime().maxMemory() / 16;
+
     private final Path folder;
     private final Disk disk;
     private final Scratch scratch;
@@ -18,7 +21,8 @@ public final class Workbench {
     /** Restores a backup into a store of its own, and shows what that then has: the leases by id, then the keys in their order. */
     @FunctionalInterface
     public interface Scratch {
-        void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown) throws IOException;
+        void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown, long room)
+                throws IOException;
     }
 
     /** Works in a folder that is there. */
@@ -61,7 +65,7 @@ public final class Workbench {
         }
         Fingerprint restored = new Fingerprint();
         try (DataInputStream input = Fingerprint.open(file)) {
-            scratch.restore(input, header, restored);
+            scratch.restore(input, header, restored, ROOM);
         }
         return restored.finish();
     }

@@ -35,19 +35,14 @@ public final class ScratchStore implements BackupReader.Sink {
     }
 
     /**
-     * Restores with a sixteenth of the heap.
+     * Restores.
      *
      * @param header what the backup says of itself
      * @param shown told what the restored store has: the leases by id, then the keys in their order
+     * @param room for so many bytes of keys and values at a time
      * @throws dev.roster.server.store.CorruptStateException if it is no whole backup
      */
-    public static void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown)
-            throws IOException {
-        restore(backup, header, shown, Runtime.getRuntime().maxMemory() / 16);
-    }
-
-    /** Does so with room for so many bytes of keys and values. */
-    static void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown, long room)
+    public static void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown, long room)
             throws IOException {
         ScratchStore store = new ScratchStore(new Revision(header.revision().value() + 1), room, shown);
         BackupReader.read(backup::readFully, store);
