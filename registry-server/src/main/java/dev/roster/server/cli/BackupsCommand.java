@@ -176,7 +176,8 @@ final class BackupsCommand {
         } catch (IOException e) {
             throw new Refused(backup.name() + " could not be fetched: " + Archive.explain(e));
         }
-        long newer = all.stream().filter(other -> name == null && other.name().revision() > backup.name().revision())
+        long newer = all.stream()
+                .filter(other -> name == null && BackupName.BY_REVISION.compare(other.name(), backup.name()) > 0)
                 .count();
         return "%s is %s: revision %d, taken at %s.%s\nNext: bin/roster restore %s".formatted(file, backup.name(),
                 backup.name().revision(), backup.name().time().truncatedTo(ChronoUnit.SECONDS),
