@@ -195,7 +195,7 @@ class RenderedUpstreamIT {
                 } else {
                     failures.add(answer.lines().findFirst().orElse("no answer"));
                 }
-                // Each request takes two local ports, which stay taken for a minute.
+                // Waits for nothing, it paces the load: each request takes two local ports, which stay taken for a minute.
                 Thread.sleep(10);
             } catch (IOException | InterruptedException e) {
                 failures.add(e.toString());

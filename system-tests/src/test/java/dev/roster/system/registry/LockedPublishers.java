@@ -55,6 +55,7 @@ final class LockedPublishers implements AutoCloseable {
                     }
                 } catch (RosterException e) {
                     failed.incrementAndGet();
+                    // Waits for nothing: it keeps calls that fail at once from taking the processor of members that start.
                     Thread.sleep(BREATH);
                 }
             }
@@ -71,6 +72,7 @@ final class LockedPublishers implements AutoCloseable {
                         new PublishRequest(ConfigFormat.TEXT, claim.claim(), null)));
                 long now = System.nanoTime();
                 longestWait.accumulateAndGet(now - lastPublished.getAndSet(now), Math::max);
+                // Waits for nothing: the lock is held for a while, so that a second holder would be seen.
                 Thread.sleep(BREATH);
             } finally {
                 leave(claim);
