@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,8 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     private @Nullable Indexed<RaftLogEntry> lastSynced;
     private volatile boolean ending;
     private volatile Appended lastBatch = new Appended(ReadIndex.UNKNOWN, 0);
+    private final AtomicLong leaderCommitIndex = new AtomicLong();
+    private final AtomicLong snapshotPieces = new AtomicLong();
     private long lastSegment;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
@@ -173,6 +176,24 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
                 abstention.end();
             });
         }
+    }
+
+    /** Returns the highest commit index that a leader has sent, also in a rejected append. For any thread. */
+    long leaderCommitIndex() {
+        return leaderCommitIndex.get();
+    }
+
+    void noteLeaderCommitIndex(long index) {
+        leaderCommitIndex.accumulateAndGet(index, Math::max);
+    }
+
+    /** Returns how many pieces of snapshots leaders have sent since the start. For any thread. */
+    long snapshotPiecesReceived() {
+        return snapshotPieces.get();
+    }
+
+    void noteSnapshotPiece() {
+        snapshotPieces.incrementAndGet();
     }
 
     /** Notes whether another member says that it has what it was sent, or abstains. */

@@ -112,6 +112,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
             // As silent as a member that has ended: the leader learns the rest by the end of the connection.
             return new CompletableFuture<>();
         }
+        raft.noteLeaderCommitIndex(request.commitIndex());
         AppendAdmission admission = request.term() < raft.getTerm()
                 ? AppendAdmission.AS_IT_IS
                 : AppendAdmission.of(request.prevLogIndex(), request.prevLogTerm(), raft.memberLog().firstIndex(),
@@ -185,6 +186,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
     public void registerInstallHandler(Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
         super.registerInstallHandler(request -> onRaftThread(raft -> {
             raft.giveWay(request.term());
+            raft.noteSnapshotPiece();
             return handler.apply(request);
         }));
     }
