@@ -58,6 +58,9 @@ final class Proposer implements AutoCloseable {
     /** How long a batch may take before the session is taken for dead: longer than a slow sync, shorter than patience. */
     static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The timeout doubles up to this while attempts time out: a new session and a resend only add to an overload. */
+    static final Duration MAX_ATTEMPT_TIMEOUT = Duration.ofSeconds(8);
+
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final long clientId;
@@ -74,7 +77,16 @@ final class Proposer implements AutoCloseable {
     private long queuedBytes;
     private long nextSequence = 1;
     private LogLink.@Nullable Session session;
-    private int generation;
+    private long attemptTimeoutNanos = ATTEMPT_TIMEOUT.toNanos();
+
+    /** When the first batch was sent that was given up on this session; null if one was applied since. */
+    private @Nullable Long abandonedSentAt;
+
+    /** Counts the attempts to open a session. */
+    private int attempt;
+
+    /** Sessions of earlier attempts may lead to a former leader. */
+    private int firstUsableAttempt;
     private boolean opening;
     private long openingSince;
     private boolean closed;
@@ -172,7 +184,9 @@ final class Proposer implements AutoCloseable {
     void leaderChanged() {
         lock.lock();
         try {
-            if (!closed && (session == null || !flights.isEmpty())) {
+            attemptTimeoutNanos = ATTEMPT_TIMEOUT.toNanos();
+            firstUsableAttempt = attempt + 1;
+            if (!closed && (session == null || !flights.isEmpty() || abandonedSentAt != null)) {
                 open();
             }
         } finally {
@@ -189,6 +203,11 @@ final class Proposer implements AutoCloseable {
         lock.lock();
         try {
             flight = flights.remove(batch.sequence());
+            abandonedSentAt = null;
+            // Counted from the first send: a resent batch may have been applied by its first copy.
+            if (flight != null && nanoTime.getAsLong() - flight.firstSentAt <= ATTEMPT_TIMEOUT.toNanos()) {
+                attemptTimeoutNanos = ATTEMPT_TIMEOUT.toNanos();
+            }
             sendQueued();
         } finally {
             lock.unlock();
@@ -205,7 +224,10 @@ final class Proposer implements AutoCloseable {
         try {
             long now = nanoTime.getAsLong();
             failOverdue(now, failures);
-            if (!closed && isStuck(now)) {
+            if (!closed && hasTimedOut(now)) {
+                attemptTimeoutNanos = Math.min(2 * attemptTimeoutNanos, MAX_ATTEMPT_TIMEOUT.toNanos());
+                open();
+            } else if (!closed && session == null && !opening) {
                 open();
             }
             sendQueued();
@@ -215,12 +237,13 @@ final class Proposer implements AutoCloseable {
         failures.forEach(completions::execute);
     }
 
-    private boolean isStuck(long now) {
-        long attempt = ATTEMPT_TIMEOUT.toNanos();
-        if (opening) {
-            return now - openingSince > attempt;
+    private boolean hasTimedOut(long now) {
+        if (session == null) {
+            return opening && now - openingSince > attemptTimeoutNanos;
         }
-        return session == null || flights.values().stream().anyMatch(flight -> now - flight.sentAt > attempt);
+        // Commands may be overdue before the attempt is, and a dead session must be replaced all the same.
+        return (abandonedSentAt != null && now - abandonedSentAt > attemptTimeoutNanos)
+                || flights.values().stream().anyMatch(flight -> now - flight.sentAt > attemptTimeoutNanos);
     }
 
     private void failOverdue(long now, List<Runnable> failures) {
@@ -234,6 +257,9 @@ final class Proposer implements AutoCloseable {
             // The commands of a flight are in the order in which they came: when the last is overdue, all are.
             if (now - flight.commands.getLast().since > commandTimeoutNanos) {
                 iterator.remove();
+                if (abandonedSentAt == null) {
+                    abandonedSentAt = flight.sentAt;
+                }
                 failures.add(() -> flight.commands.forEach(pending -> pending.fail(new OutcomeUnknownException(
                         "no outcome within " + Duration.ofNanos(commandTimeoutNanos)))));
             }
@@ -269,23 +295,22 @@ final class Proposer implements AutoCloseable {
         }
         byte[] bytes = CommandCodec.encodeBatch(new Batch(clientId, sequence, oldest, proposed));
         metrics.recordBatch(proposed.size(), bytes.length);
-        return new Flight(sequence, bytes, commands);
+        return new Flight(sequence, bytes, commands, nanoTime.getAsLong());
     }
 
     private void send(Flight flight, LogLink.Session to) {
         flight.sentAt = nanoTime.getAsLong();
-        int sentBy = generation;
         var _ = to.send(flight.bytes).whenComplete((done, error) -> {
             if (error != null) {
-                sessionFailed(sentBy);
+                sessionFailed(to);
             }
         });
     }
 
-    private void sessionFailed(int failed) {
+    private void sessionFailed(LogLink.Session failed) {
         lock.lock();
         try {
-            if (!closed && failed == generation && session != null) {
+            if (!closed && failed.equals(session)) {
                 open();
             }
         } finally {
@@ -298,7 +323,7 @@ final class Proposer implements AutoCloseable {
             session.close();
             session = null;
         }
-        int opened = ++generation;
+        int opened = ++attempt;
         opening = true;
         openingSince = nanoTime.getAsLong();
         var _ = link.open().whenComplete((newSession, error) -> {
@@ -313,12 +338,14 @@ final class Proposer implements AutoCloseable {
     private void opened(int opened, LogLink.Session newSession) {
         lock.lock();
         try {
-            if (closed || opened != generation) {
+            // The first session to open is used, even if its attempt has timed out: the next one would be as slow.
+            if (closed || session != null || opened < firstUsableAttempt) {
                 newSession.close();
                 return;
             }
             opening = false;
             session = newSession;
+            abandonedSentAt = null;
             flights.values().forEach(flight -> send(flight, newSession));
             sendQueued();
         } finally {
@@ -329,7 +356,7 @@ final class Proposer implements AutoCloseable {
     private void openFailed(int failed) {
         lock.lock();
         try {
-            if (failed == generation) {
+            if (failed == attempt) {
                 // The next tick, or a new leader, tries again.
                 opening = false;
             }
@@ -412,9 +439,11 @@ final class Proposer implements AutoCloseable {
         final long sequence;
         final byte[] bytes;
         final List<Pending> commands;
+        final long firstSentAt;
         long sentAt;
 
-        Flight(long sequence, byte[] bytes, List<Pending> commands) {
+        Flight(long sequence, byte[] bytes, List<Pending> commands, long firstSentAt) {
+            this.firstSentAt = firstSentAt;
             this.sequence = sequence;
             this.bytes = bytes;
             this.commands = commands;

@@ -184,6 +184,96 @@ class ProposerTest {
     }
 
     @Test
+    void usesASessionThatOpensLateAndClosesTheOneAfterIt() {
+        link.slow = true;
+        proposer.connect();
+        proposer.propose(put("a"));
+        pass(Duration.ofSeconds(3));
+
+        link.opens.getFirst().run();
+        assertThat(link.sessions.getFirst().batches).hasSize(1);
+        link.opens.getLast().run();
+
+        assertThat(link.sessions).extracting(session -> session.closed).containsExactly(false, true);
+        assertThat(link.sessions.getLast().batches).isEmpty();
+    }
+
+    @Test
+    void doesNotUseASessionThatWasRequestedBeforeTheLeaderChanged() {
+        link.slow = true;
+        proposer.connect();
+        proposer.propose(put("a"));
+        proposer.leaderChanged();
+
+        link.opens.forEach(Runnable::run);
+
+        assertThat(link.sessions).extracting(session -> session.closed).containsExactly(true, false);
+        assertThat(link.sessions.getLast().batches).hasSize(1);
+    }
+
+    @Test
+    void doublesTheTimeoutUpToALimitWhileNoSessionOpens() {
+        link.slow = true;
+        proposer.connect();
+
+        assertThat(List.of(secondsUntilNextSession(), secondsUntilNextSession(), secondsUntilNextSession(),
+                secondsUntilNextSession())).containsExactly(2L, 4L, 8L, 8L);
+    }
+
+    @Test
+    void doesNotResendSlowBatchesUntilOneWasFastAgain() {
+        proposer.connect();
+        for (int i = 0; i < 5; i++) {
+            proposer.propose(put("slow"));
+            pass(Duration.ofSeconds(3));
+            apply(link.sessions.getLast().batches.getLast(), done(1));
+        }
+        assertThat(link.sessions).as("only the first one was resent").hasSize(2);
+
+        proposer.propose(put("fast"));
+        apply(link.sessions.getLast().batches.getLast(), done(2));
+        proposer.propose(put("lost"));
+
+        assertThat(secondsUntilNextSession()).isEqualTo(2);
+    }
+
+    @Test
+    void resendsAtOnceAndForgetsTheBackoffWhenTheLeaderChanges() {
+        proposer.connect();
+        proposer.propose(put("a"));
+        secondsUntilNextSession();
+
+        proposer.leaderChanged();
+
+        assertThat(link.sessions).hasSize(3);
+        assertThat(link.sessions.getLast().batches).hasSize(1);
+        assertThat(secondsUntilNextSession()).isEqualTo(2);
+    }
+
+    @Test
+    void replacesADeadSessionWhoseCommandsWereOverdueBeforeTheAttempt() {
+        proposer.connect();
+        CompletableFuture<CommandResult> result = proposer.propose(put("a"));
+
+        assertThat(List.of(secondsUntilNextSession(), secondsUntilNextSession(), secondsUntilNextSession()))
+                .containsExactly(2L, 4L, 8L);
+
+        assertFailure(result, OutcomeUnknownException.class);
+        pass(Duration.ofMinutes(1));
+        assertThat(link.sessions).as("an idle session stays").hasSize(4);
+    }
+
+    /** Ticks until another session is requested, for a minute at most. */
+    private long secondsUntilNextSession() {
+        int before = link.sessions.size();
+        int ticks = 0;
+        for (; link.sessions.size() == before && ticks < 600; ticks++) {
+            pass(Duration.ofMillis(100));
+        }
+        return ticks / 10;
+    }
+
+    @Test
     void saysThatTheOutcomeIsUnknownWhenASentCommandIsOverdue() {
         proposer.connect();
         CompletableFuture<CommandResult> result = proposer.propose(put("a"));
@@ -334,6 +424,10 @@ class ProposerTest {
         final List<FakeSession> sessions = new ArrayList<>();
         boolean available = true;
 
+        /** Whether sessions open only when the test runs their entry of {@link #opens}. */
+        boolean slow;
+        final List<Runnable> opens = new ArrayList<>();
+
         @Override
         public CompletableFuture<Session> open() {
             if (!available) {
@@ -341,6 +435,11 @@ class ProposerTest {
             }
             FakeSession session = new FakeSession();
             sessions.add(session);
+            if (slow) {
+                CompletableFuture<Session> opened = new CompletableFuture<>();
+                opens.add(() -> opened.complete(session));
+                return opened;
+            }
             return CompletableFuture.completedFuture(session);
         }
 
