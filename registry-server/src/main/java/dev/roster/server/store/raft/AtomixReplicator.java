@@ -129,7 +129,7 @@ public final class AtomixReplicator implements Replicator {
                 meters);
         this.peerCalls = new PeerCalls(node.messages());
         this.versions = new VersionAgreement(peerCalls, config.version(), this::others, replica,
-                proposer::propose, System::nanoTime, meters);
+                this::readBarrier, proposer::propose, System::nanoTime, meters);
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
     }
 

@@ -39,6 +39,7 @@ final class VersionAgreement {
     private final PeerCalls peers;
     private final MemberVersion own;
     private final Supplier<Set<String>> others;
+    private final Supplier<CompletableFuture<Void>> barrier;
     private final Function<Command, CompletableFuture<?>> propose;
     private final LongSupplier nanoTime;
     private final Map<String, MemberVersion> told = new ConcurrentHashMap<>();
@@ -50,14 +51,16 @@ final class VersionAgreement {
      *
      * @param own what this member says
      * @param others the ids of all other members of the present list
+     * @param barrier completes when this member's list has every change that was committed before
      * @param propose brings a command into the log
      */
     VersionAgreement(PeerCalls peers, MemberVersion own, Supplier<Set<String>> others, StateMachine replica,
-            Function<Command, CompletableFuture<?>> propose, LongSupplier nanoTime,
-            MeterRegistry meters) {
+            Supplier<CompletableFuture<Void>> barrier, Function<Command, CompletableFuture<?>> propose,
+            LongSupplier nanoTime, MeterRegistry meters) {
         this.peers = peers;
         this.own = own;
         this.others = others;
+        this.barrier = barrier;
         this.propose = propose;
         this.nanoTime = nanoTime;
         Gauge.builder("roster.store.data.version", replica, machine -> machine.dataVersion().number())
@@ -93,9 +96,15 @@ final class VersionAgreement {
 
     /** Has all members agree on a version, as {@link dev.roster.server.store.Store#agreeOn} says. May be called by any thread. */
     CompletableFuture<Void> agreeOn(DataVersion version) {
+        // Any member may do this, and its list may be old: before the others are asked, and again when they have responded.
+        return barrier.get().thenCompose(_ -> askAllAndRaise(version));
+    }
+
+    private CompletableFuture<Void> askAllAndRaise(DataVersion version) {
         Map<String, CompletableFuture<DataVersion>> answers = new TreeMap<>();
         others.get().forEach(member -> answers.put(member, ask(member)));
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new)).thenCompose(_ -> {
+        CompletableFuture<Void> answered = CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new));
+        return answered.thenCompose(_ -> barrier.get()).thenCompose(_ -> {
             Set<String> unknowing = new TreeSet<>(others.get());
             // One that was added meanwhile has not been asked.
             answers.forEach((member, knows) -> {
