@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 final class CrowdJudge {
 
-    /** A leader that has heard nobody for longer gives each lease a full period. */
+    /** A leader that has heard nobody for longer extends each lease, to a full period at most. */
     private static final long STANDSTILL_MILLIS = 1000;
 
     private final History history;

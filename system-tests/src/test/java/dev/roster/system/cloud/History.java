@@ -38,7 +38,7 @@ final class History {
     /** A heartbeat was acknowledged at a time, by a member in a term. */
     record Pulse(long at, long term) implements Entry {}
 
-    /** A time in which no lease may end, and after which each has a full period again. */
+    /** A time in which no lease may end, and after which each has a full period at most. */
     record Respite(Cause cause, long from, long until) implements Entry {}
 
     enum Cause {

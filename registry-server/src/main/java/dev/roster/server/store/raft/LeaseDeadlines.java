@@ -64,7 +64,34 @@ final class LeaseDeadlines {
         long now = nanoTime.getAsLong();
         deadlines.replaceAll((id, deadline) -> deadline.ending
                 ? deadline
-                : new Deadline(now + deadline.ttl.toNanos(), deadline.ttl, false));
+                : Deadline.fullPeriod(now, deadline.ttl));
+    }
+
+    /** Gives every lease at least half a period from now, but those whose end is being proposed already. */
+    void extendToHalfPeriod() {
+        long now = nanoTime.getAsLong();
+        deadlines.replaceAll((id, deadline) -> deadline.ending || deadline.hasHalfPeriod(now)
+                ? deadline
+                : new Deadline(now + deadline.ttl.toNanos() / 2, deadline.ttl, false, deadline.extended));
+    }
+
+    /**
+     * Makes up for a short stall. Every lease gets back the time for which the process was paused, up to a full period.
+     * One that has less than half a period then gets that, but only once between two keep-alives, so that recurring
+     * stalls cannot keep it for ever.
+     */
+    void extendAfterStall(Duration paused) {
+        long now = nanoTime.getAsLong();
+        deadlines.replaceAll((id, deadline) -> {
+            if (deadline.ending) {
+                return deadline;
+            }
+            long left = Math.min(deadline.nanos - now + paused.toNanos(), deadline.ttl.toNanos());
+            Deadline moved = new Deadline(now + left, deadline.ttl, false, deadline.extended);
+            return moved.extended || moved.hasHalfPeriod(now)
+                    ? moved
+                    : new Deadline(now + deadline.ttl.toNanos() / 2, deadline.ttl, false, true);
+        });
     }
 
     /** Forgets everything: this member no longer judges. */
@@ -75,7 +102,7 @@ final class LeaseDeadlines {
     /** Gives a lease a full period from now. */
     void start(LeaseId id, Duration ttl) {
         shortestTtlNanos.accumulateAndGet(ttl.toNanos(), Math::min);
-        deadlines.put(id, new Deadline(nanoTime.getAsLong() + ttl.toNanos(), ttl, false));
+        deadlines.put(id, Deadline.fullPeriod(nanoTime.getAsLong(), ttl));
     }
 
     /** Forgets leases that have ended. */
@@ -91,7 +118,7 @@ final class LeaseDeadlines {
     boolean renew(LeaseId id) {
         Deadline renewed = deadlines.computeIfPresent(id, (key, deadline) -> deadline.ending
                 ? deadline
-                : new Deadline(nanoTime.getAsLong() + deadline.ttl.toNanos(), deadline.ttl, false));
+                : Deadline.fullPeriod(nanoTime.getAsLong(), deadline.ttl));
         return renewed != null && !renewed.ending;
     }
 
@@ -159,7 +186,7 @@ final class LeaseDeadlines {
         for (var entry : deadlines.entrySet()) {
             Deadline deadline = entry.getValue();
             if (!deadline.ending && now - deadline.nanos >= 0 && punctual.test(entry.getKey()) == punctualOnes
-                    && deadlines.replace(entry.getKey(), deadline, new Deadline(deadline.nanos, deadline.ttl, true))) {
+                    && deadlines.replace(entry.getKey(), deadline, deadline.withEnding(true))) {
                 expired.add(entry.getKey());
                 if (expired.size() == limit) {
                     break;
@@ -177,8 +204,7 @@ final class LeaseDeadlines {
 
     /** Takes back that leases are ending, because their end could not be proposed; they are judged again at once. */
     void putBack(Collection<LeaseId> ids) {
-        ids.forEach(id -> deadlines.computeIfPresent(id,
-                (key, deadline) -> new Deadline(deadline.nanos, deadline.ttl, false)));
+        ids.forEach(id -> deadlines.computeIfPresent(id, (key, deadline) -> deadline.withEnding(false)));
     }
 
     /** Returns the number of leases. */
@@ -186,5 +212,23 @@ final class LeaseDeadlines {
         return deadlines.size();
     }
 
-    private record Deadline(long nanos, Duration ttl, boolean ending) {}
+    /**
+     * When a lease ends.
+     *
+     * @param extended whether a stall has given it half a period since its last full one
+     */
+    private record Deadline(long nanos, Duration ttl, boolean ending, boolean extended) {
+
+        static Deadline fullPeriod(long now, Duration ttl) {
+            return new Deadline(now + ttl.toNanos(), ttl, false, false);
+        }
+
+        Deadline withEnding(boolean isEnding) {
+            return new Deadline(nanos, ttl, isEnding, extended);
+        }
+
+        boolean hasHalfPeriod(long now) {
+            return nanos - now >= ttl.toNanos() / 2;
+        }
+    }
 }

@@ -96,6 +96,7 @@ final class LeaseWarden {
     private void stop() {
         judging = false;
         unresolved.clear();
+        silence.forgetQuestion();
         holdBack.begin();
         deadlines.end();
     }
@@ -152,16 +153,21 @@ final class LeaseWarden {
         for (ExpireLeases again = unresolved.poll(); again != null; again = unresolved.poll()) {
             end(new ExpireLeases(again.term(), again.ids().stream().filter(deadlines::isEnding).toList()));
         }
-        if (silence.isOn()) {
-            if (silence.ends()) {
-                deadlines.restart();
-                holdBack.begin();
-            }
+        if (silence.takeOtherServes()) {
+            deadlines.extendToHalfPeriod();
+        }
+        boolean wasSilent = silence.isOn();
+        if (wasSilent && !endSilence()) {
             return;
         }
         LeaseDeadlines.Census census = deadlines.census();
         boolean mayEnd = holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;
-        if ((!mayEnd && census.punctualOverdue() == 0) || !silence.hasMajority() || silence.isOn()) {
+        if (!mayEnd && census.punctualOverdue() == 0) {
+            silence.forgetQuestion();
+            return;
+        }
+        // A silence has just ended by the majority's response. If each response is slow, there is no other.
+        if ((!wasSilent && !silence.hasMajority()) || silence.isOn()) {
             // Asked again: the process may have stood still since, which makes all leases overdue.
             return;
         }
@@ -173,6 +179,21 @@ final class LeaseWarden {
         if (census.punctualOverdue() > 0) {
             end(new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, true)));
         }
+    }
+
+    /** Gives clients time to be heard again if the silence is over; returns whether it is. */
+    private boolean endSilence() {
+        Silence.Gap gap = silence.end();
+        if (gap == null) {
+            return false;
+        }
+        if (gap.outage()) {
+            deadlines.restart();
+            holdBack.begin();
+        } else {
+            deadlines.extendAfterStall(gap.paused());
+        }
+        return true;
     }
 
     private void end(ExpireLeases expired) {

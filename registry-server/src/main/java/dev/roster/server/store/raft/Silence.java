@@ -2,6 +2,7 @@ package dev.roster.server.store.raft;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,15 +12,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Whether those who keep leases alive can be heard by the leader. They can't while it does not serve them yet (or any more), while its
  * process stands still, and while it has no majority behind it, without which no keep-alive is acknowledged. What is not heard
- * then says nothing about a lease, so every lease is given a full period once the silence is over.
+ * then says nothing about a lease, so leases are extended once the silence is over: see {@link Gap}.
  *
- * <p>{@link #serve}, {@link #cease}, {@link #followsAnother} and {@link #otherServes} may be called by any thread, {@link #beat} by one
- * that does nothing else, the rest by the one that looks at leases.
+ * <p>{@link #serve}, {@link #cease}, {@link #followsAnother}, {@link #otherServes} and {@link #forgetQuestion} may be
+ * called by any thread, {@link #beat} by one that does nothing else, the rest by the one that looks at leases.
  */
 final class Silence {
 
     /** Shorter ones are within what the shortest time to live must bear. */
     static final Duration LONGEST_UNNOTICED = Duration.ofSeconds(1);
+
+    /** After a silence this long, requests have timed out and clients have to reconnect. */
+    static final Duration OUTAGE = Duration.ofSeconds(10);
 
     /** Members that begin to serve within this time of a cluster's first leader are taken to be started together. */
     static final Duration STARTED_TOGETHER = Duration.ofMinutes(1);
@@ -28,13 +32,28 @@ final class Silence {
 
     private final Supplier<CompletableFuture<Void>> majority;
     private final LongSupplier nanoTime;
+    private final AtomicBoolean otherServes = new AtomicBoolean();
     private volatile long beatAt;
     private long askedAt;
-    private @Nullable CompletableFuture<Void> asked;
+    private volatile @Nullable CompletableFuture<Void> asked;
     private volatile boolean serving = true;
     private volatile long servingSince;
     private volatile boolean hasFollowed;
     private volatile boolean on;
+
+    // Guarded by this.
+    private long onSince;
+    private boolean portWasClosed;
+    private long pausedNanos;
+    private long pauseCountedUntil;
+
+    /**
+     * A silence that is over.
+     *
+     * @param outage whether clients have to reconnect, for which they need a full period; otherwise it was a short stall
+     * @param paused for how much of it the process stood still
+     */
+    record Gap(boolean outage, Duration paused) {}
 
     /**
      * Makes one that is over.
@@ -47,11 +66,13 @@ final class Silence {
         this.nanoTime = nanoTime;
         this.beatAt = nanoTime.getAsLong();
         this.servingSince = beatAt;
+        this.pauseCountedUntil = beatAt;
     }
 
     /** Notes that this member can be reached by those who keep leases alive. */
-    void serve() {
+    synchronized void serve() {
         servingSince = nanoTime.getAsLong();
+        portWasClosed = true;
         on = true;
         serving = true;
     }
@@ -69,8 +90,13 @@ final class Silence {
     /** Notes that another member can be reached from now on; some may know no other. */
     void otherServes() {
         if (!hasFollowed && nanoTime.getAsLong() - servingSince < STARTED_TOGETHER.toNanos()) {
-            on = true;
+            otherServes.set(true);
         }
+    }
+
+    /** Returns whether another member that was started together with this one has begun to serve since the last call. */
+    boolean takeOtherServes() {
+        return otherServes.getAndSet(false);
     }
 
     /**
@@ -82,10 +108,14 @@ final class Silence {
         beatAt = nanoTime.getAsLong();
     }
 
-    private void noticeStandstill() {
-        long still = nanoTime.getAsLong() - beatAt;
+    private synchronized void noticeStandstill() {
+        long now = nanoTime.getAsLong();
+        // Two threads may notice the same pause.
+        long still = Math.min(now - beatAt, now - pauseCountedUntil);
         if (still > LONGEST_UNNOTICED.toNanos()) {
-            begin("this process has stood still for " + Duration.ofNanos(still).toMillis() + " ms");
+            pausedNanos += still;
+            pauseCountedUntil = now;
+            begin(now - still, "this process has stood still for " + Duration.ofNanos(still).toMillis() + " ms");
         }
     }
 
@@ -96,13 +126,26 @@ final class Silence {
         return on || !serving;
     }
 
-    /** Tells whether it is over now: then it is off, and every lease is to be given a full period. */
-    boolean ends() {
+    /** Ends the silence if this member serves and a majority has just responded; returns null if it goes on. */
+    @Nullable
+    Gap end() {
         if (!serving || !hasMajority()) {
-            return false;
+            return null;
         }
-        on = false;
-        return true;
+        synchronized (this) {
+            noticeStandstill();
+            Gap gap = new Gap(portWasClosed || nanoTime.getAsLong() - onSince >= OUTAGE.toNanos(),
+                    Duration.ofNanos(pausedNanos));
+            on = false;
+            portWasClosed = false;
+            pausedNanos = 0;
+            return gap;
+        }
+    }
+
+    /** Drops the question of {@link #hasMajority}: its outcome says nothing about a later time or term. */
+    void forgetQuestion() {
+        asked = null;
     }
 
     /**
@@ -119,21 +162,22 @@ final class Silence {
         }
         if (!answer.isDone()) {
             if (nanoTime.getAsLong() - askedAt > LONGEST_UNNOTICED.toNanos()) {
-                begin("no majority of the members answers");
+                begin(askedAt, "no majority of the members answers");
             }
             return false;
         }
         asked = null;
         if (answer.isCompletedExceptionally()) {
-            begin("no majority of the members answers");
+            begin(askedAt, "no majority of the members answers");
             return false;
         }
         return true;
     }
 
-    private synchronized void begin(String why) {
+    private synchronized void begin(long since, String why) {
         if (!on) {
-            LOG.info("Leases will get their full time anew, for they could not be kept alive: {}", why);
+            LOG.info("Leases will be extended, because they could not be kept alive: {}", why);
+            onSince = since;
             on = true;
         }
     }

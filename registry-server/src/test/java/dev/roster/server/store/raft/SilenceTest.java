@@ -34,12 +34,12 @@ class SilenceTest extends LeaseWardenFixture {
     }
 
     @Test
-    void givesAFullPeriodAgainWhenAnotherMemberServesThatWasStartedTogetherWithThisOne() {
+    void givesHalfAPeriodWhenAnotherMemberServesThatWasStartedTogetherWithThisOne() {
         grant(10);
         pass(TTL.minusSeconds(1));
 
         silence.otherServes();
-        pass(TTL.minusSeconds(1));
+        pass(TTL.dividedBy(2).minusSeconds(1));
         assertThat(alive()).isEqualTo(10);
 
         pass(Duration.ofSeconds(3));
@@ -49,6 +49,126 @@ class SilenceTest extends LeaseWardenFixture {
         silence.otherServes();
         pass(Duration.ofSeconds(3));
         assertThat(alive()).as("a minute after this one began: others have served all the time").isZero();
+    }
+
+    @Test
+    void neitherShortensNorExtendsALeaseWithMoreThanHalfAPeriodWhenAnotherMemberServes() {
+        grant(1);
+        pass(Duration.ofSeconds(9));
+
+        silence.otherServes();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(warden.remaining(new LeaseId(1))).contains(TTL.minusSeconds(10));
+    }
+
+    @Test
+    void givesBackAShortPauseAndAtLeastHalfAPeriod() {
+        grant(3);
+        pass(Duration.ofSeconds(20));
+        warden.renew(ids(2, 2));
+        pass(Duration.ofSeconds(5));
+
+        nanos += Duration.ofSeconds(8).toNanos();
+        warden.renew(ids(3, 3));
+        warden.tick();
+        look();
+
+        assertThat(ids(1, 3)).map(id -> warden.remaining(id).orElseThrow())
+                .containsExactly(TTL.dividedBy(2), TTL.minusSeconds(5), TTL);
+    }
+
+    @Test
+    void endsDeadLeasesAndKeepsLiveOnesUnderRecurringPauses() {
+        grant(10);
+
+        for (int round = 1; round <= 9; round++) {
+            pass(Duration.ofSeconds(5));
+            assertThat(alive()).as("round %d", round).isEqualTo(round < 8 ? 10 : 4);
+            if (round % 5 == 0) {
+                warden.renew(ids(1, 4));
+            }
+            nanos += Duration.ofSeconds(9).toNanos();
+        }
+    }
+
+    @Test
+    void givesHalfAPeriodAgainToALeaseThatWasKeptAliveSinceTheLastStall() {
+        grant(1);
+        for (int i = 0; i < 2; i++) {
+            pass(TTL.minusSeconds(1));
+            nanos += Duration.ofSeconds(2).toNanos();
+            look();
+
+            assertThat(warden.remaining(new LeaseId(1))).contains(TTL.dividedBy(2));
+            warden.renew(ids(1, 1));
+        }
+    }
+
+    @Test
+    void endsDeadLeasesThoughEveryResponseOfTheMajorityIsSlow() {
+        grant(10);
+        List<CompletableFuture<Void>> asked = answerByHand();
+
+        for (int seconds = 0; seconds < 56; seconds += 2) {
+            List<CompletableFuture<Void>> old = List.copyOf(asked);
+            pass(Duration.ofSeconds(2));
+            old.forEach(answer -> answer.complete(null));
+            if (seconds < 44) {
+                assertThat(alive()).as("a period and a half").isEqualTo(10);
+            }
+        }
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void recurringPausesDoNotProlongSelfPreservation() {
+        grant(200);
+
+        for (int i = 0; i < 40; i++) {
+            pass(Duration.ofSeconds(10));
+            nanos += Duration.ofSeconds(2).toNanos();
+        }
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void ignoresAFailureOfAnEarlierTerm() {
+        grant(10);
+        List<CompletableFuture<Void>> asked = answerByHand();
+        pass(TTL.plus(LOOK));
+        warden.follow();
+        asked.getFirst().completeExceptionally(new StoreUnavailableException(LOOK));
+        majority = () -> CompletableFuture.completedFuture(null);
+
+        warden.lead(2);
+        pass(TTL.plusSeconds(1));
+
+        assertThat(alive()).isZero();
+    }
+
+    @Test
+    void doesNotTakeAnOldResponseForAMajority() {
+        grant(10);
+        List<CompletableFuture<Void>> asked = answerByHand();
+        pass(TTL.plus(LOOK));
+        warden.renew(ids(1, 10));
+        asked.getFirst().complete(null);
+
+        pass(TTL.plusSeconds(5));
+
+        assertThat(alive()).isEqualTo(10);
+    }
+
+    private List<CompletableFuture<Void>> answerByHand() {
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        majority = () -> {
+            asked.add(new CompletableFuture<>());
+            return asked.getLast();
+        };
+        return asked;
     }
 
     @Test
@@ -125,11 +245,7 @@ class SilenceTest extends LeaseWardenFixture {
     @Test
     void endsNothingWithoutAMajorityAndGivesAFullPeriodOnceItIsThereAgain() {
         grant(10);
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
-        majority = () -> {
-            asked.add(new CompletableFuture<>());
-            return asked.getLast();
-        };
+        List<CompletableFuture<Void>> asked = answerByHand();
 
         pass(TTL.multipliedBy(3));
         assertThat(alive()).isEqualTo(10);
