@@ -42,11 +42,14 @@ groups:
           summary: "{{ $labels.instance }} cannot reach {{ $value }} of the other members"
           runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberunreachable
       - alert: RosterMemberBehind
-        expr: max without (instance, pod) (roster_cluster_lag{job="roster"}) > 1000
+        expr: |-
+          max without (instance, pod) (roster_cluster_lag{job="roster"}) > 1000
+          or max without (instance, pod) (roster_cluster_lag{job="roster"})
+          and max without (instance, pod) (roster_cluster_stalled{job="roster"}) == 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.member }} lacks {{ $value }} entries that the leader has"
+          summary: "{{ $labels.member }} lacks up to {{ $value }} entries that the leader has"
           runbook_url: https://roster.dev/docs/operating/monitoring#rostermemberbehind
   - name: roster-store
     rules:

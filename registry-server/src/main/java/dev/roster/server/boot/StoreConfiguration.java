@@ -192,6 +192,7 @@ class StoreConfiguration {
     private static ClusterMember memberOf(MemberStatus member) {
         MemberVersion version = member.version();
         return new ClusterMember(member.id(), member.address(), member.voter(), member.reachable(),
-                version == null ? null : version.program(), version == null ? null : version.knows().number());
+                version == null ? null : version.program(), version == null ? null : version.knows().number(),
+                member.stalled());
     }
 }

@@ -33,15 +33,17 @@ public interface ClusterView {
             return member.equals(leader);
         }
 
-        /** Tells whether this member can serve: it knows a leader and has caught up. */
+        /** Tells whether this member can serve: it knows a leader, has caught up, and is not stalled. */
         public boolean isReady() {
-            return leader != null && caughtUp;
+            return leader != null && caughtUp
+                    && members.stream().noneMatch(one -> one.stalled() && one.id().equals(member));
         }
 
         /** Tells whether there would still be a majority if one more member were gone, as far as this member hears of the others. */
         public boolean canSpareAMember() {
             long voters = members.stream().filter(ClusterMember::voter).count();
-            long there = members.stream().filter(ClusterMember::voter).filter(ClusterMember::reachable).count();
+            long there = members.stream().filter(ClusterMember::voter).filter(one -> one.reachable() && !one.stalled())
+                    .count();
             return voters <= 1 || there - 1 > voters / 2;
         }
     }
@@ -56,7 +58,15 @@ public interface ClusterView {
      * @param reachable whether this member hears from it; true for itself
      * @param version version of its program, null if it does not say
      * @param dataVersion newest data version that it knows, null if it does not say: it is away, or of the first version
+     * @param stalled whether it has stayed behind the leader for 10 s without progress
      */
     record ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
-            @Nullable String version, @Nullable Integer dataVersion) {}
+            @Nullable String version, @Nullable Integer dataVersion, boolean stalled) {
+
+        /** Makes a member that is not stalled. */
+        public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
+                @Nullable String version, @Nullable Integer dataVersion) {
+            this(id, address, voter, reachable, version, dataVersion, false);
+        }
+    }
 }

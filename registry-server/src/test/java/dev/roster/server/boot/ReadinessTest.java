@@ -85,6 +85,24 @@ class ReadinessTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"member-1, OUT_OF_SERVICE", "member-3, UP"})
+    void aStalledMemberIsNotReadyButServesReadersAndCannotBeCountedOn(String stalled, String readiness)
+            throws IOException {
+        ClusterState state = new ClusterState(null, "member-1", "member-2", 1, 7,
+                Stream.of("member-1", "member-2", "member-3")
+                        .map(id -> new ClusterMember(id, null, true, true, null, null, id.equals(stalled))).toList(),
+                1, true);
+
+        try (DataDirectory data = DataDirectory.open(directory)) {
+            Readiness probes = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state));
+
+            assertThat(probes.cluster().getStatus().getCode()).isEqualTo(readiness);
+            assertThat(probes.reads().getStatus().getCode()).isEqualTo("UP");
+            assertThat(state.canSpareAMember()).isFalse();
+        }
+    }
+
     @Test
     void aMemberWithoutRoomLeavesRequestsToAMajorityThatHasSome() throws IOException {
         others.put("member-2", 1);

@@ -52,6 +52,19 @@ tests:
         eval_time: 11m
         exp_samples: [{labels: "{}", value: 1}]
 
+  - name: a member that lacks a few entries is behind only if it is stalled
+    interval: 1m
+    input_series:
+      - {series: 'roster_cluster_lag{job="roster", instance="a", pod="a", member="b"}', values: 3x12}
+      - {series: 'roster_cluster_lag{job="roster", instance="a", pod="a", member="c"}', values: 3x12}
+      - {series: 'roster_cluster_stalled{job="roster", instance="a", pod="a", member="b"}', values: 0x12}
+      - {series: 'roster_cluster_stalled{job="roster", instance="a", pod="a", member="c"}', values: 1x12}
+      - {series: 'roster_cluster_stalled{job="roster", instance="c", pod="c", member="c"}', values: 0x12}
+    promql_expr_test:
+      - expr: count by (member) (ALERTS{alertname="RosterMemberBehind", alertstate="firing"})
+        eval_time: 11m
+        exp_samples: [{labels: '{member="c"}', value: 1}]
+
   - name: a restart for an upgrade wakes nobody, a member that is never down for long does
     interval: 1m
     input_series:

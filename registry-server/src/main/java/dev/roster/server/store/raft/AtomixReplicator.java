@@ -79,6 +79,8 @@ public final class AtomixReplicator implements Replicator {
     private final DiskWatch disk;
     private final StateQuota quota;
     private final ApplyWatch applies;
+    private final StallRelay stallRelay;
+    private final StallWatch stalls;
     private final MemberReachability rollCall;
     private volatile boolean closing;
     private volatile boolean proposing;
@@ -124,9 +126,10 @@ public final class AtomixReplicator implements Replicator {
                 disk::hasRoom);
         this.applies = new ApplyWatch(node::commitIndex, node::lastApplied, System::nanoTime, Thread::getAllStackTraces,
                 meters);
+        this.stallRelay = new StallRelay(peers, expiry);
+        this.stalls = new StallWatch(config.member(), node::replication, stallRelay::ask, System::nanoTime);
         this.rollCall = new MemberReachability(config.member(), node::rollCall, () -> leader().orElse(null),
-                System::nanoTime,
-                meters);
+                stalls::stalled, System::nanoTime, meters);
         this.peerCalls = new PeerCalls(node.messages());
         this.versions = new VersionAgreement(peerCalls, config.version(), this::others, replica,
                 this::readBarrier, proposer::propose, System::nanoTime, meters);
@@ -192,6 +195,7 @@ public final class AtomixReplicator implements Replicator {
         expiry.open();
         members.open();
         versions.open();
+        stallRelay.open(stalls::report);
         var _ = node.join().whenComplete((joined, error) -> {
             if (error != null) {
                 LOG.error("This member could not take part in the cluster", error);
@@ -224,6 +228,7 @@ public final class AtomixReplicator implements Replicator {
                 versions.tick();
             }
             applies.look();
+            stalls.look();
             rollCall.look();
             if (warden.isLeading() && disk.asksForAnotherLeader()) {
                 handOver();
@@ -418,6 +423,7 @@ public final class AtomixReplicator implements Replicator {
                 .map(member -> new MemberStatus(member.memberId().id(), addressOf(member.memberId()),
                         member.getType() == RaftMember.Type.ACTIVE,
                         isSelf(member) || node.isReachable(member.memberId()),
+                        stalls.stalled().contains(member.memberId().id()),
                         versions.of(member.memberId().id(), isSelf(member)).orElse(null)))
                 .toList();
     }

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells operators which members this one cannot reach, and that there is no leader: one line in the log when it is so, one when it
- * is over, and metrics. What lasts a moment only is passed over, and who comes and goes is away until it stays.
+ * Tells operators which members this one cannot reach, which are stalled, and that there is no leader: one line in the
+ * log when it is so, one when it is over, and metrics. What lasts a moment only is passed over, and who comes and goes is away until it stays.
  *
  * <p>Used by one thread; what metrics read may be read by any.
  */
@@ -44,8 +44,11 @@ final class MemberReachability {
     private final String self;
     private final Supplier<List<Entry>> members;
     private final Supplier<@Nullable String> leader;
+    private final Supplier<Set<String>> stalled;
     private final LongSupplier nanoTime;
-    private final MultiGauge lags;
+    private final MemberGauges lags;
+    private final MemberGauges stalls;
+    private final Set<String> toldOfStall = new HashSet<>();
     private final Map<String, Absence> absences = new HashMap<>();
     private final Set<String> met = new HashSet<>();
     private final long startedAt;
@@ -54,7 +57,6 @@ final class MemberReachability {
     private boolean toldOfNoLeader;
     private volatile long leaderSeen;
     private volatile int unreachable;
-    private volatile Map<String, Double> lagging = Map.of();
 
     /**
      * How a member stands, as this one sees it.
@@ -62,7 +64,7 @@ final class MemberReachability {
      * @param voter whether a majority is one of members like it
      * @param reached whether it can be reached; true for this member
      * @param counts whether what it answers makes a majority, which it does not after it has lost its data
-     * @param lag committed entries that it lacks; NaN if this member does not know, since it does not lead or has not heard of it
+     * @param lag committed entries that it lacks; NaN if this member does not know, since it does not lead
      */
     record Entry(String member, boolean voter, boolean reached, boolean counts, double lag) {}
 
@@ -82,13 +84,14 @@ final class MemberReachability {
      * @param self the name of this member
      * @param members all of them, with this one; empty while it has not joined a cluster
      * @param leader who leads as far as this member knows, or null
+     * @param stalled the members that stay behind the leader without progress
      */
     MemberReachability(String self, Supplier<List<Entry>> members, Supplier<@Nullable String> leader,
-            LongSupplier nanoTime,
-            MeterRegistry meters) {
+            Supplier<Set<String>> stalled, LongSupplier nanoTime, MeterRegistry meters) {
         this.self = self;
         this.members = members;
         this.leader = leader;
+        this.stalled = stalled;
         this.nanoTime = nanoTime;
         this.startedAt = nanoTime.getAsLong();
         this.lookedAt = startedAt;
@@ -98,8 +101,11 @@ final class MemberReachability {
         Gauge.builder("roster.cluster.leaderless", this, MemberReachability::leaderless).baseUnit("seconds")
                 .description("Time for which this member has known no leader, and may be behind; 0 while there is one")
                 .register(meters);
-        this.lags = MultiGauge.builder("roster.cluster.lag")
-                .description("Committed entries that another member lacks, as the leader knows").register(meters);
+        this.lags = new MemberGauges(MultiGauge.builder("roster.cluster.lag")
+                .description("Committed entries that another member has not acknowledged to the leader")
+                .register(meters));
+        this.stalls = new MemberGauges(MultiGauge.builder("roster.cluster.stalled")
+                .description("1 while a member stays behind the leader without progress").register(meters));
     }
 
     private double leaderless() {
@@ -116,7 +122,12 @@ final class MemberReachability {
         List<Entry> all = members.get();
         if (!all.isEmpty()) {
             all.stream().filter(entry -> !entry.member.equals(self)).forEach(entry -> look(entry, all, now));
-            absences.keySet().retainAll(all.stream().map(Entry::member).collect(Collectors.toSet()));
+            Set<String> names = all.stream().map(Entry::member).collect(Collectors.toSet());
+            absences.keySet().retainAll(names);
+            toldOfStall.retainAll(names);
+            // This member logs its own stall with the reason, and of an absent one it is no news.
+            names.stream().filter(member -> !member.equals(self) && !absences.containsKey(member))
+                    .forEach(member -> lookForStall(member, all));
             unreachable = (int) absences.values().stream().filter(absence -> absence.told).count();
             lookForLeader(now);
             measure(all);
@@ -148,11 +159,22 @@ final class MemberReachability {
         }
     }
 
+    private void lookForStall(String member, List<Entry> all) {
+        if (stalled.get().contains(member)) {
+            if (toldOfStall.add(member)) {
+                LOG.warn("{} is stalled: {} reaches it, but it stays behind the leader without progress. {}", member,
+                        self, consequence(all));
+            }
+        } else if (toldOfStall.remove(member)) {
+            LOG.info("{} no longer counts {} as stalled. {}", self, member, consequence(all));
+        }
+    }
+
     private static boolean isOver(Duration time, boolean known) {
         return time.compareTo(known ? PATIENCE : PATIENCE_AT_START) >= 0;
     }
 
-    private static boolean hasMajority(List<Entry> all) {
+    private boolean hasMajority(List<Entry> all) {
         return answering(all) > voters(all) / 2;
     }
 
@@ -160,13 +182,14 @@ final class MemberReachability {
         return all.stream().filter(Entry::voter).count();
     }
 
-    private static long answering(List<Entry> all) {
-        return all.stream().filter(entry -> entry.voter && entry.reached && entry.counts).count();
+    private long answering(List<Entry> all) {
+        return all.stream().filter(entry -> entry.voter && entry.reached && entry.counts)
+                .filter(entry -> !stalled.get().contains(entry.member)).count();
     }
 
     private String consequence(List<Entry> all) {
         String count = answering(all) + " of " + voters(all) + " members";
-        if (!hasMajority(all)) {
+        if (!hasMajority(all) || stalled.get().contains(self)) {
             return "Writes are refused here: " + count;
         }
         return (leader.get() == null ? "Writes wait for a leader: " : "Writes go on: ") + count;
@@ -193,13 +216,28 @@ final class MemberReachability {
     }
 
     private void measure(List<Entry> all) {
-        Map<String, Double> measured = all.stream().filter(entry -> !Double.isNaN(entry.lag))
-                .collect(Collectors.toMap(Entry::member, Entry::lag));
-        boolean others = !measured.keySet().equals(lagging.keySet());
-        lagging = measured;
-        if (others) {
-            lags.register(measured.keySet().stream().<Row<?>>map(member -> Row.of(Tags.of("member", member),
-                    () -> lagging.getOrDefault(member, Double.NaN))).toList(), true);
+        lags.set(all.stream().filter(entry -> !Double.isNaN(entry.lag))
+                .collect(Collectors.toMap(Entry::member, Entry::lag)));
+        stalls.set(all.stream()
+                .collect(Collectors.toMap(Entry::member, entry -> stalled.get().contains(entry.member) ? 1.0 : 0.0)));
+    }
+
+    /** A gauge for each member that has a value. */
+    private static final class MemberGauges {
+        private final MultiGauge gauges;
+        private volatile Map<String, Double> values = Map.of();
+
+        MemberGauges(MultiGauge gauges) {
+            this.gauges = gauges;
+        }
+
+        void set(Map<String, Double> measured) {
+            boolean others = !measured.keySet().equals(values.keySet());
+            values = measured;
+            if (others) {
+                gauges.register(measured.keySet().stream().<Row<?>>map(member -> Row.of(Tags.of("member", member),
+                        () -> values.getOrDefault(member, Double.NaN))).toList(), true);
+            }
         }
     }
 }

@@ -282,12 +282,14 @@ final class RaftNode implements AutoCloseable {
         MemberId id = member.memberId();
         boolean self = id.equals(raft.localMemberId());
         RaftMemberContext known = self || !raft.isLeader() ? null : raft.getCluster().getMemberState(id);
-        // A leader does not know how far somebody is who has not answered it yet.
-        double lag = known == null || known.getMatchIndex() == 0
-                ? Double.NaN
-                : Math.max(0, raft.getCommitIndex() - known.getMatchIndex());
+        // A member that has acknowledged nothing to this leader counts as lacking everything.
+        double lag = known == null ? Double.NaN : Math.max(0, raft.getCommitIndex() - known.getMatchIndex());
         return new MemberReachability.Entry(id.id(), member.getType() == RaftMember.Type.ACTIVE,
                 self || isReachable(id), self ? !raft.abstention().isOn() : raft.counts(id), lag);
+    }
+
+    ReplicationState replication() {
+        return ReplicationState.of(raft);
     }
 
     /** Asks for a vote now and then, if this member has joined by itself. */

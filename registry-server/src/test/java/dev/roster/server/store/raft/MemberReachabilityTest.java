@@ -27,12 +27,13 @@ class MemberReachabilityTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Set<String> away = new HashSet<>();
     private final Set<String> discounted = new HashSet<>();
+    private final Set<String> stalled = new HashSet<>();
     private List<String> members = List.of("a", "b", "c");
     private double lag = Double.NaN;
     private @Nullable String leader = "a";
     private long nanos = Long.MAX_VALUE - 1000;
-    private final MemberReachability call = new MemberReachability("a", this::entries, () -> leader, () -> nanos,
-            meters);
+    private final MemberReachability call = new MemberReachability("a", this::entries, () -> leader, () -> stalled,
+            () -> nanos, meters);
 
     private List<Entry> entries() {
         return members.stream().map(member -> new Entry(member, true, !away.contains(member),
@@ -112,6 +113,28 @@ class MemberReachabilityTest {
 
         assertThat(said())
                 .containsExactly("a has not reached c for 4 s. Writes are refused here: 1 of 3 members");
+    }
+
+    @Test
+    void doesNotCountAStalledMemberThatItReaches() {
+        pass(Duration.ofSeconds(30));
+        away.add("c");
+        pass(Duration.ofSeconds(10));
+        stalled.add("c");
+        pass(Duration.ofSeconds(10));
+        away.clear();
+        pass(Duration.ofMinutes(5));
+        assertThat(meters.get("roster.cluster.stalled").tag("member", "b").gauge().value()).isZero();
+        assertThat(meters.get("roster.cluster.stalled").tag("member", "c").gauge().value()).isOne();
+        stalled.clear();
+        pass(Duration.ofMinutes(5));
+
+        assertThat(meters.get("roster.cluster.stalled").tag("member", "c").gauge().value()).isZero();
+        assertThat(said()).containsExactly(
+                "a has not reached c for 4 s. Writes go on: 2 of 3 members",
+                "a reaches c again, after 22 s. Writes go on: 2 of 3 members",
+                "c is stalled: a reaches it, but it stays behind the leader without progress. Writes go on: 2 of 3 members",
+                "a no longer counts c as stalled. Writes go on: 3 of 3 members");
     }
 
     @Test

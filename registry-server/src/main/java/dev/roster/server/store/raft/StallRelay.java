@@ -1,0 +1,54 @@
+package dev.roster.server.store.raft;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Asks the leader for its commit index and for the members that it finds stalled. The request is empty. The response is
+ * a line with the index and a line with the members, separated by commas; lines that later versions add are ignored.
+ */
+final class StallRelay {
+
+    private final LeaderCall call;
+    private final ExpiryRelay older;
+    private volatile Supplier<Report> own = () -> Report.EMPTY;
+
+    /** What the leader responds. */
+    record Report(long commitIndex, Set<String> stalled) {
+
+        static final Report EMPTY = new Report(0, Set.of());
+
+        byte[] encode() {
+            return (commitIndex + "\n" + String.join(",", stalled) + "\n").getBytes(StandardCharsets.UTF_8);
+        }
+
+        static Report decode(byte[] response) {
+            String[] lines = new String(response, StandardCharsets.UTF_8).split("\n", -1);
+            return new Report(Long.parseLong(lines[0]), lines[1].isEmpty() ? Set.of() : Set.of(lines[1].split(",")));
+        }
+    }
+
+    /**
+     * Makes the relay.
+     *
+     * @param older a request that leaders of every version know
+     */
+    StallRelay(LeaderCall.Peers peers, ExpiryRelay older) {
+        this.call = new LeaderCall(peers, "member/stalls", _ -> CompletableFuture.completedFuture(own.get().encode()));
+        this.older = older;
+    }
+
+    /** Begins to respond to the other members, with these reports. */
+    void open(Supplier<Report> reports) {
+        own = reports;
+        call.open();
+    }
+
+    /** Fails unless a leader responds. One of an older version shows only that it is there: its report is empty. */
+    CompletableFuture<Report> ask() {
+        return call.ask(new byte[0]).thenApply(Report::decode)
+                .exceptionallyCompose(_ -> older.state().thenApply(_ -> Report.EMPTY));
+    }
+}
