@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft;
 
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -10,14 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Threads of Netty that end without a pause, and tell which connection was begun last by the thread that asks. Atomix 3.1.12
- * tells neither of them how to end nor anybody of a connection before its beginning is answered.
- */
+/** Threads of Netty that stop at once. Atomix 3.1.12 would let them wait for a quiet period of two seconds. */
 final class ChannelThreads implements InvocationHandler {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
-    private static final ThreadLocal<Channel> BEGUN = new ThreadLocal<>();
 
     private final EventLoopGroup threads;
 
@@ -30,20 +25,10 @@ final class ChannelThreads implements InvocationHandler {
                 new Class<?>[]{EventLoopGroup.class}, new ChannelThreads(threads));
     }
 
-    /** Returns the connection that this thread has begun since it asked last, or null. */
-    static @Nullable Channel takeBegun() {
-        Channel begun = BEGUN.get();
-        BEGUN.remove();
-        return begun;
-    }
-
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         if (method.getName().equals("shutdownGracefully")) {
             return threads.shutdownGracefully(0, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        }
-        if (arguments != null && arguments.length > 0 && arguments[0] instanceof Channel begun) {
-            BEGUN.set(begun);
         }
         try {
             return method.invoke(threads, arguments);

@@ -4,121 +4,212 @@ import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.cluster.messaging.impl.NettyMessagingService;
 import io.atomix.utils.net.Address;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import java.lang.reflect.Field;
+import java.lang.reflect.Constructor;
 import java.net.ConnectException;
-import java.net.SocketException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Messages over TCP that give up a connection whose beginning is not answered, and end without a pause.
+ * Atomix's messages over TCP, on connections that are opened here and watched by {@link PeerConnections}. Atomix 3.1.12
+ * opens them with these defects:
  *
- * <p>Atomix 3.1.12 waits for ever when a connection is accepted and then closed, reset or silent before the other side has said
- * which version it speaks: its handshake handler does not look at the end of a channel, and nothing bounds the wait. Whatever
- * is to go over that connection waits with it, without a time limit of its own, and no other connection is opened in its place:
- * a leader never speaks to that follower again, a client never asks that member again. It takes a member that is killed while
- * others connect to it, or anything in between that accepts before it knows whether there is somebody behind.
- *
- * <p>A client of Atomix that can't reach a member goes to the next one when that is a {@link SocketException}, and stays for all
- * else: it would ask a dead member for ever behind which something resets connections.
+ * <ul>
+ * <li>It resolves names on the sender's thread, which may be the Raft thread. For a name that does not resolve it
+ * connects to the wildcard address, where the member reaches itself.
+ * <li>It waits for ever when a connection is accepted and then closed, reset or silent before the handshake ends. No
+ * other connection is opened in its place, so a leader never reaches that follower again.
+ * <li>Its client tries the next member after a {@link ConnectException}, but keeps asking a dead one after most other
+ * failures.
+ * </ul>
  */
 final class GuardedMessaging extends NettyMessagingService {
 
-    /** For connecting, which Atomix gives a second, certificates, and a pause of the other's JVM. */
+    /** For connecting, certificates, and a pause of the peer's JVM. A name lookup has as long again. */
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Field POOL = field(NettyMessagingService.class, "channelPool");
-    private static final List<Field> THREADS = List.of(field(NettyMessagingService.class, "serverGroup"),
-            field(NettyMessagingService.class, "clientGroup"));
+    private static final int CONNECT_TIMEOUT_MILLIS = 1000;
+    private static final int SOCKET_BUFFER_BYTES = 1024 * 1024;
 
-    GuardedMessaging(String cluster, Address address, MessagingConfig config, Duration handshakeTimeout) {
-        super(cluster, address, config);
-        boundHandshakes(handshakeTimeout);
+    private static final PrivateField POOL = field("channelPool");
+    private static final PrivateField CLIENT_THREADS = field("clientGroup");
+    private static final PrivateField SERVER_THREADS = field("serverGroup");
+    private static final PrivateField CHANNEL_TYPE = field("clientChannelClass");
+    private static final PrivateField LISTENER = field("serverChannel");
+
+    private final PeerVerifier verifier;
+    private final PeerConnections connections;
+    private final Duration handshakeTimeout;
+    private final Duration idleTimeout;
+    private volatile Consumer<MemberIdentity> callers = _ -> {};
+
+    /** Platform threads, since a lookup blocks in native code. They end by themselves when idle. */
+    private final Executor connector = Executors
+            .newCachedThreadPool(Thread.ofPlatform().daemon().name("roster-store-connect-", 0).factory());
+
+    GuardedMessaging(PeerVerifier verifier, MessagingConfig config) {
+        this(verifier, config, InetAddress::getAllByName, HANDSHAKE_TIMEOUT, AcceptedConnections.IDLE_TIMEOUT);
+    }
+
+    GuardedMessaging(PeerVerifier verifier, MessagingConfig config, NameLookup.Resolver resolver,
+            Duration handshakeTimeout, Duration idleTimeout) {
+        super(MemberTransport.CLUSTER, withoutLookup(verifier.identity().member()), config);
+        this.verifier = verifier;
+        this.connections = new PeerConnections(verifier, new NameLookup(resolver, connector));
+        this.handshakeTimeout = handshakeTimeout;
+        this.idleTimeout = idleTimeout;
+        Object pool = POOL.get(this);
+        Function<Address, CompletableFuture<Channel>> factory = this::open;
+        new PrivateField(pool.getClass(), "factory").set(pool, factory);
+        // Before the port opens: a peer takes a missing handler for an earlier release.
+        registerHandler(MemberIdentity.SUBJECT, (_, caller) -> {
+            callers.accept(MemberIdentity.decode(caller));
+            return verifier.identity().encode();
+        }, Runnable::run);
+    }
+
+    /**
+     * Atomix's encoder would resolve the member's own name on the event loop, and fail while it has none. No receiver
+     * uses that IP address, but earlier releases look its name up, which is quick for loopback.
+     */
+    private static Address withoutLookup(MemberAddress self) {
+        return new Address(self.host(), self.port(), InetAddress.getLoopbackAddress());
+    }
+
+    PeerVerifier verifier() {
+        return verifier;
+    }
+
+    /** Sets what is told, on an event loop, of each identity that a caller reports. */
+    void onCaller(Consumer<MemberIdentity> listener) {
+        callers = listener;
     }
 
     @Override
     public CompletableFuture<MessagingService> start() {
         return super.start().thenApply(started -> {
-            THREADS.forEach(threads -> write(threads, ChannelThreads.of((EventLoopGroup) read(threads))));
+            ((Channel) LISTENER.get(this)).pipeline().addFirst(new AcceptedConnections(idleTimeout));
+            for (PrivateField threads : List.of(SERVER_THREADS, CLIENT_THREADS)) {
+                threads.set(this, ChannelThreads.of((EventLoopGroup) threads.get(this)));
+            }
             return started;
         });
     }
 
-    private void write(Field field, Object value) {
-        try {
-            field.set(this, value);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
-        }
+    @Override
+    public CompletableFuture<Void> sendAsync(Address to, String type, byte[] payload, boolean keepAlive) {
+        return verifier.isFormerOwner(to) ? takenOver(to) : super.sendAsync(to, type, payload, true);
     }
 
-    private Object read(Field field) {
-        try {
-            return field.get(this);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
-        }
+    /** Always uses the pool: Atomix would open any other connection by itself. */
+    @Override
+    public CompletableFuture<byte[]> sendAndReceive(Address to, String type, byte[] payload, boolean keepAlive,
+            @Nullable Duration timeout, Executor executor) {
+        return verifier.isFormerOwner(to)
+                ? takenOver(to)
+                : super.sendAndReceive(to, type, payload, true, timeout, executor);
     }
 
-    private void boundHandshakes(Duration limit) {
-        try {
-            Object pool = read(POOL);
-            Field factory = field(pool.getClass(), "factory");
-            @SuppressWarnings("unchecked") // declared so in ChannelPool
-            var open = (Function<Address, CompletableFuture<Channel>>) factory.get(pool);
-            Function<Address, CompletableFuture<Channel>> bounded = to -> within(limit, to, unlessClosed(to, open));
-            factory.set(pool, bounded);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
-        }
+    /** Atomix delivers whatever is sent to the member's own address locally. */
+    private static <T> CompletableFuture<T> takenOver(Address to) {
+        return CompletableFuture.failedFuture(new ConnectException(to + " is now the address of this member"));
     }
 
-    /** Fails as soon as the connection ends, without waiting for the limit. */
-    private static CompletableFuture<Channel> unlessClosed(Address to,
-            Function<Address, CompletableFuture<Channel>> open) {
-        var _ = ChannelThreads.takeBegun();
-        CompletableFuture<Channel> opening = open.apply(to);
-        Channel begun = ChannelThreads.takeBegun();
-        if (begun != null) {
-            var _ = begun.closeFuture().addListener(closed -> opening.completeExceptionally(
-                    new ConnectException(to + " ended the connection before it said which version it speaks")));
-        }
-        return opening;
+    /** Does not block, and fails with a {@link ConnectException} only. The pool tries again with the next message. */
+    private CompletableFuture<Channel> open(Address to) {
+        CompletableFuture<Channel> opened = new CompletableFuture<>();
+        var _ = connections.locate(to).orTimeout(handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .thenComposeAsync(ip -> connect(to, new InetSocketAddress(ip, to.port())), connector)
+                .whenComplete((channel, error) -> {
+                    if (error == null) {
+                        opened.complete(channel);
+                    } else {
+                        opened.completeExceptionally(unreachable(to, error));
+                    }
+                });
+        return opened;
     }
 
-    /** The pool opens another connection for one that failed; one that comes too late is not needed any more. */
-    private static CompletableFuture<Channel> within(Duration limit, Address to, CompletableFuture<Channel> opening) {
-        CompletableFuture<Channel> bounded = new CompletableFuture<>();
-        var _ = opening.whenComplete((channel, error) -> {
-            if (error != null) {
-                bounded.completeExceptionally(unreachable(to, error));
-            } else if (!bounded.complete(channel)) {
+    private CompletableFuture<Channel> connect(Address to, InetSocketAddress endpoint) {
+        CompletableFuture<Channel> usable = new CompletableFuture<>();
+        CompletableFuture<Channel> handshake = new CompletableFuture<>();
+        var _ = handshake.thenAccept(
+                channel -> channel.pipeline().addAfter("decoder", "peer", connections.watch(to, endpoint, usable)))
+                .exceptionally(error -> {
+                    usable.completeExceptionally(error);
+                    return null;
+                });
+        ChannelFuture connecting = bootstrap(atomixHandshake(to, handshake)).connect(endpoint);
+        Channel channel = connecting.channel();
+        var _ = connecting.addListener(connected -> {
+            if (connected.isSuccess()) {
+                var _ = channel.closeFuture().addListener(_ -> usable
+                        .completeExceptionally(new ConnectException(to + " closed the connection in its handshake")));
+            } else {
+                usable.completeExceptionally(connected.cause());
+            }
+        });
+        return usable.orTimeout(handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((_, error) -> {
+            if (error != null && channel.isOpen()) {
                 var _ = channel.close();
             }
         });
-        return bounded.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Says in the one way that Atomix understands that a member can't be reached. */
-    private static Throwable unreachable(Address to, Throwable error) {
-        if (error instanceof SocketException) {
-            return error;
-        }
-        return new ConnectException(to + " can't be reached: " + error).initCause(error);
+    private Bootstrap bootstrap(ChannelHandler handshake) {
+        return new Bootstrap().group((EventLoopGroup) CLIENT_THREADS.get(this))
+                .channel(((Class<?>) CHANNEL_TYPE.get(this)).asSubclass(Channel.class))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
+                .option(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline().addLast(handshake).addLast(new SenderHeader());
+                    }
+                });
     }
 
-    private static Field field(Class<?> type, String name) {
+    /** Returns Atomix's handler for TLS, which verifies the dialed name, and for the protocol's version. */
+    private ChannelHandler atomixHandshake(Address to, CompletableFuture<Channel> done) {
         try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("this is not Atomix 3.1.12", e);
+            String name = enableNettyTls ? "$SslClientChannelInitializer" : "$BasicClientChannelInitializer";
+            Constructor<?> initializer = Class.forName(NettyMessagingService.class.getName() + name)
+                    .getDeclaredConstructors()[0];
+            initializer.setAccessible(true);
+            return (ChannelHandler) (enableNettyTls
+                    ? initializer.newInstance(this, done, to)
+                    : initializer.newInstance(this, done));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Atomix's handshake can't be set up", e);
         }
+    }
+
+    private static Throwable unreachable(Address to, Throwable error) {
+        Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        return cause instanceof ConnectException
+                ? cause
+                : new ConnectException(to + " can't be reached: " + cause).initCause(cause);
+    }
+
+    private static PrivateField field(String name) {
+        return new PrivateField(NettyMessagingService.class, name);
     }
 }

@@ -1,5 +1,7 @@
 package dev.roster.server.store.raft;
 
+import io.atomix.cluster.Member;
+import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.utils.net.Address;
 import java.io.IOException;
@@ -10,8 +12,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +35,11 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
     private static final Duration LEAVING = Duration.ofSeconds(40);
 
     private final GuardedMessaging messages;
+    private final Set<Member> called = ConcurrentHashMap.newKeySet();
 
     private MemberPort(GuardedMessaging messages) {
         this.messages = messages;
+        messages.verifier().useMembers(() -> called);
     }
 
     /**
@@ -49,8 +55,8 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
             if (files != null) {
                 config.setTlsConfig(files.tlsConfig());
             }
-            GuardedMessaging messages = new GuardedMessaging(MemberTransport.CLUSTER, Address.from(loopback, 0), config,
-                    GuardedMessaging.HANDSHAKE_TIMEOUT);
+            GuardedMessaging messages = new GuardedMessaging(
+                    new PeerVerifier(new MemberAddress("", loopback, 0), List.of()), config);
             messages.start().join();
             return new MemberPort(messages);
         } catch (GeneralSecurityException | CompletionException e) {
@@ -87,9 +93,7 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
 
     private Optional<byte[]> call(MemberAddress member, String subject, byte[] question, Duration timeout) {
         Address address = addressOf(member);
-        if (address.address() == null) {
-            return Optional.empty();
-        }
+        called.add(Member.member(MemberId.from(member.id()), address));
         try {
             return Optional.of(messages.sendAndReceive(address, subject, question, timeout).join());
         } catch (CompletionException e) {

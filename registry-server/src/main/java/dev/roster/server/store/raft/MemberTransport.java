@@ -2,13 +2,18 @@ package dev.roster.server.store.raft;
 
 import io.atomix.cluster.AtomixCluster;
 import io.atomix.cluster.ClusterConfig;
+import io.atomix.cluster.Member;
 import io.atomix.cluster.MemberConfig;
+import io.atomix.cluster.MemberId;
 import io.atomix.cluster.NodeConfig;
 import io.atomix.cluster.discovery.BootstrapDiscoveryConfig;
+import io.atomix.cluster.messaging.BroadcastService;
+import io.atomix.cluster.messaging.ManagedBroadcastService;
 import io.atomix.cluster.messaging.ManagedMessagingService;
 import io.atomix.cluster.messaging.ManagedUnicastService;
 import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.cluster.messaging.UnicastService;
+import io.atomix.cluster.protocol.HeartbeatMembershipProtocol;
 import io.atomix.cluster.protocol.HeartbeatMembershipProtocolConfig;
 import io.atomix.utils.Version;
 import io.atomix.utils.net.Address;
@@ -17,9 +22,13 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +40,12 @@ final class MemberTransport extends AtomixCluster {
     /** Name in the handshake of a connection. */
     static final String CLUSTER = "roster";
 
-    /** How long a connection may take: a member that is away must not hold up the others. */
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-
     /** How often members ask each other for a sign of life, for the list of members only: Raft has its own. */
     private static final Duration MEMBERSHIP_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final PrivateField MEMBERS = new PrivateField(HeartbeatMembershipProtocol.class, "members");
 
     private final MessagingConfig messaging;
     private final @Nullable MemberTls tls;
@@ -45,10 +53,14 @@ final class MemberTransport extends AtomixCluster {
 
     private MemberTransport(ClusterConfig config, ManagedMessagingService service, @Nullable MemberTls tls,
             Path directory) {
-        super(config, Version.from("3.1.12"), service, new NoUnicast(), null);
+        super(config, Version.from("3.1.12"), service, new NoUnicast(), new NoBroadcast());
         this.messaging = config.getMessagingConfig();
         this.tls = tls;
         this.directory = directory;
+        if (service instanceof GuardedMessaging tcp) {
+            tcp.verifier().useMembers(membershipService::getMembers);
+            tcp.onCaller(caller -> forgetOldAddress(tcp.verifier().identity(), caller));
+        }
     }
 
     /** Returns a transport that is not started. Certificates stand in the directory while it starts. */
@@ -66,8 +78,7 @@ final class MemberTransport extends AtomixCluster {
                 .setHeartbeatInterval(MEMBERSHIP_INTERVAL).setFailureTimeout(MEMBERSHIP_TIMEOUT));
         MessagingConfig messaging = new MessagingConfig()
                 .setInterfaces(List.of(config.bindAddress()))
-                .setPort(self.port())
-                .setConnectTimeout(CONNECT_TIMEOUT);
+                .setPort(self.port());
         cluster.setMessagingConfig(messaging);
         cluster.getMulticastConfig().setEnabled(false);
 
@@ -88,6 +99,32 @@ final class MemberTransport extends AtomixCluster {
         } catch (IOException | GeneralSecurityException e) {
             throw new MemberStartException("The certificates for the member port can't be used: " + e.getMessage(),
                     "Check roster.cluster.tls.", e);
+        }
+    }
+
+    /**
+     * Sets the source of the cluster id that connections report and compare; it returns null until this member has
+     * joined one.
+     */
+    void useCluster(Supplier<@Nullable UUID> id) {
+        if (messagingService instanceof GuardedMessaging tcp) {
+            tcp.verifier().useCluster(id);
+        }
+    }
+
+    /**
+     * Atomix keeps the first address of a member for as long as it receives heartbeats from it, even from another
+     * address. Without the entry it takes the address from the next heartbeat.
+     */
+    private void forgetOldAddress(MemberIdentity self, MemberIdentity caller) {
+        MemberAddress member = caller.member();
+        UUID cluster = self.cluster();
+        if (cluster == null || !cluster.equals(caller.cluster()) || member.id().equals(self.member().id())) {
+            return;
+        }
+        Member known = membershipService.getMember(MemberId.from(member.id()));
+        if (known != null && !known.address().equals(Address.from(member.host(), member.port()))) {
+            ((Map<?, ?>) MEMBERS.get(membershipProtocol)).remove(known.id(), known);
         }
     }
 
@@ -129,6 +166,42 @@ final class MemberTransport extends AtomixCluster {
         }
     }
 
+    /**
+     * No multicast. Even when that is disabled, Atomix's own service fails to start unless the member's name resolves.
+     */
+    private static final class NoBroadcast implements ManagedBroadcastService {
+
+        private volatile boolean running;
+
+        @Override
+        public void broadcast(String subject, byte[] message) {
+            throw new UnsupportedOperationException("members do not use multicast");
+        }
+
+        @Override
+        public void addListener(String subject, Consumer<byte[]> listener) {}
+
+        @Override
+        public void removeListener(String subject, Consumer<byte[]> listener) {}
+
+        @Override
+        public CompletableFuture<BroadcastService> start() {
+            running = true;
+            return CompletableFuture.completedFuture(this);
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+
+        @Override
+        public CompletableFuture<Void> stop() {
+            running = false;
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
     /** By what members send messages to each other. */
     @FunctionalInterface
     interface MemberNetwork {
@@ -136,7 +209,7 @@ final class MemberTransport extends AtomixCluster {
         /** One TCP port for each member; none for one on its own, which has nobody to talk to. */
         MemberNetwork TCP = (config, address, messaging) -> config.isStandalone()
                 ? new LocalMessaging(address)
-                : new GuardedMessaging(MemberTransport.CLUSTER, address, messaging, GuardedMessaging.HANDSHAKE_TIMEOUT);
+                : new GuardedMessaging(new PeerVerifier(config.self(), config.members()), messaging);
 
         /**
          * Returns the messages of one member, not started.

@@ -143,6 +143,7 @@ final class RaftNode implements AutoCloseable {
             raft.beginLogBehindSnapshot();
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
                     UUID::randomUUID);
+            transport.useCluster(identity::cluster);
             protocol.bind(raft);
             List<MemberId> members = config.members().stream().map(member -> MemberId.from(member.id())).toList();
             RaftClient client = RaftClient.builder(members)

@@ -2,6 +2,7 @@ package dev.roster.server.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.atomix.cluster.Member;
 import io.atomix.cluster.messaging.ManagedMessagingService;
 import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.cluster.messaging.MessagingService;
@@ -20,11 +21,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of messages to a member whose port accepts a connection while nobody is there to speak. */
+/** What becomes of messages when a connection is slow to open, or its other end does not speak. */
 class GuardedMessagingTest {
 
     private static final Duration LIMIT = Duration.ofMillis(300);
@@ -34,7 +36,7 @@ class GuardedMessagingTest {
 
     private final int port = FreePorts.next();
     private final Address peer = Address.from("127.0.0.1", port);
-    private ManagedMessagingService messaging;
+    private GuardedMessaging messaging;
 
     @BeforeEach
     void open() {
@@ -135,6 +137,72 @@ class GuardedMessagingTest {
         }
     }
 
+    @Test
+    void aSlowLookupBlocksNeitherTheSenderNorOtherConnections() {
+        CompletableFuture<InetAddress> slow = new CompletableFuture<>();
+        AtomicInteger lookups = new AtomicInteger();
+        GuardedMessaging sender = messaging(FreePorts.next(), LONG_ENOUGH, LONG_ENOUGH, host -> {
+            if (NameLookup.isLiteral(host)) {
+                return InetAddress.getAllByName(host);
+            }
+            lookups.incrementAndGet();
+            return new InetAddress[]{slow.join()};
+        });
+        Address named = Address.from("slow..invalid", messaging.address().port());
+        messaging.registerHandler(SUBJECT, (from, greeting) -> greeting, DIRECT);
+        sender.start().join();
+        try {
+            CompletableFuture<byte[]> waiting = send(sender, named, LONG_ENOUGH);
+            var _ = sender.sendAsync(named, "over another connection", new byte[0]);
+            assertThat(send(sender, messaging.address(), LONG_ENOUGH)).succeedsWithin(LONG_ENOUGH);
+            assertThat(waiting).isNotDone();
+
+            slow.complete(InetAddress.getLoopbackAddress());
+            assertThat(waiting).succeedsWithin(LONG_ENOUGH);
+            assertThat(lookups).hasValue(1);
+        } finally {
+            sender.stop().join();
+        }
+    }
+
+    @Test
+    void aLookupThatHangsFailsTheMessage() {
+        CompletableFuture<InetAddress[]> never = new CompletableFuture<>();
+        GuardedMessaging sender = messaging(FreePorts.next(), LIMIT, LONG_ENOUGH, _ -> never.join());
+        sender.start().join();
+        try {
+            assertThat(send(sender, peer, LONG_ENOUGH)).failsWithin(LONG_ENOUGH).withThrowableThat()
+                    .withCauseInstanceOf(ConnectException.class);
+        } finally {
+            never.complete(new InetAddress[0]);
+            sender.stop().join();
+        }
+    }
+
+    @Test
+    void closesAnAcceptedConnectionOnWhichNothingArrives() throws Exception {
+        GuardedMessaging member = messaging(port, LONG_ENOUGH, LIMIT, InetAddress::getAllByName);
+        member.start().join();
+        try (Socket vanished = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            vanished.setSoTimeout((int) LONG_ENOUGH.toMillis());
+
+            assertThat(vanished.getInputStream().read()).isEqualTo(-1);
+        } finally {
+            member.stop().join();
+        }
+    }
+
+    @Test
+    void doesNotDeliverToItselfWhatIsMeantForTheFormerOwnerOfItsAddress() {
+        Member former = Member.member("former", messaging.address().toString());
+        messaging.verifier().useMembers(() -> List.of(former));
+        messaging.registerHandler(SUBJECT, (from, greeting) -> greeting, DIRECT);
+
+        assertThat(send(messaging, former.address(), LONG_ENOUGH)).failsWithin(LONG_ENOUGH).withThrowableThat()
+                .withCauseInstanceOf(ConnectException.class);
+        assertThat(send(messaging, messaging.address(), LONG_ENOUGH)).succeedsWithin(LONG_ENOUGH);
+    }
+
     private void expectAnAnswer() throws IOException {
         ManagedMessagingService back = messaging(port);
         back.registerHandler(SUBJECT, (from, greeting) -> greeting, DIRECT);
@@ -155,17 +223,22 @@ class GuardedMessagingTest {
         return by.sendAndReceive(to, SUBJECT, "hello".getBytes(StandardCharsets.UTF_8), limit);
     }
 
-    private static ManagedMessagingService messaging(int port) {
+    private static GuardedMessaging messaging(int port) {
         return messaging(port, LIMIT);
     }
 
-    private static ManagedMessagingService messaging(int port, Duration handshakeTimeout) {
-        Address address = Address.from("127.0.0.1", port);
-        return new GuardedMessaging("test", address, config(port), handshakeTimeout);
+    private static GuardedMessaging messaging(int port, Duration handshakeTimeout) {
+        return messaging(port, handshakeTimeout, AcceptedConnections.IDLE_TIMEOUT, InetAddress::getAllByName);
+    }
+
+    private static GuardedMessaging messaging(int port, Duration handshakeTimeout, Duration idleTimeout,
+            NameLookup.Resolver resolver) {
+        return new GuardedMessaging(new PeerVerifier(new MemberAddress("m" + port, "127.0.0.1", port), List.of()),
+                config(port), resolver, handshakeTimeout, idleTimeout);
     }
 
     private static ManagedMessagingService stock(int port) {
-        return new NettyMessagingService("test", Address.from("127.0.0.1", port), config(port));
+        return new NettyMessagingService(MemberTransport.CLUSTER, Address.from("127.0.0.1", port), config(port));
     }
 
     private static MessagingConfig config(int port) {

@@ -1,0 +1,91 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.cluster.Member;
+import io.atomix.utils.net.Address;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the process that answers at an address is the member that is expected there. TLS can't: members may
+ * share a certificate, and a stale name may lead to an IP address that another pod has taken over. Thread-safe.
+ */
+final class PeerVerifier {
+
+    private final MemberAddress self;
+    private final List<MemberAddress> configured;
+    private volatile Supplier<? extends Collection<Member>> known = List::of;
+    private volatile Supplier<@Nullable UUID> cluster = () -> null;
+
+    PeerVerifier(MemberAddress self, List<MemberAddress> configured) {
+        this.self = self;
+        this.configured = configured;
+    }
+
+    /** Sets the source of the addresses that members advertise, which take precedence over the configured ones. */
+    void useMembers(Supplier<? extends Collection<Member>> members) {
+        known = members;
+    }
+
+    /** Sets the source of this member's cluster id. */
+    void useCluster(Supplier<@Nullable UUID> id) {
+        cluster = id;
+    }
+
+    MemberIdentity identity() {
+        return new MemberIdentity(self, cluster.get());
+    }
+
+    /** Returns the ids of the members whose messages are sent to an address. */
+    Set<String> expectedAt(Address address) {
+        Set<String> advertising = known.get().stream().filter(member -> member.address().equals(address))
+                .map(member -> member.id().id()).collect(Collectors.toSet());
+        return advertising.isEmpty()
+                ? configured.stream().filter(member -> isAt(member, address)).map(MemberAddress::id)
+                        .collect(Collectors.toSet())
+                : advertising;
+    }
+
+    /** Tells whether a message is meant for another member that had the address which this one has now. */
+    @SuppressWarnings("ReferenceEquality") // the two addresses are equal: only the instance tells whose it is
+    boolean isFormerOwner(Address address) {
+        return isAt(self, address) && known.get().stream()
+                .anyMatch(member -> member.address() == address && !member.id().id().equals(self.id()));
+    }
+
+    /** Returns why a connection to an address must not be used, or nothing if it may. */
+    Optional<String> mismatch(Address dialed, MemberIdentity peer) {
+        MemberAddress member = peer.member();
+        if (member.equals(self)) {
+            return Optional.of("it leads to this member itself");
+        }
+        Set<String> expected = expectedAt(dialed);
+        if (!expected.stream().allMatch(member.id()::equals)) {
+            return Optional.of(member + " answers there, expected " + String.join(", ", expected));
+        }
+        if (isAt(member, dialed)) {
+            // Even with data of another cluster: ClusterScope keeps Raft apart, and OutsiderWatch has to find out.
+            return Optional.empty();
+        }
+        UUID ours = cluster.get();
+        if (ours != null && peer.cluster() != null) {
+            return ours.equals(peer.cluster())
+                    ? Optional.empty()
+                    : Optional.of(member + " of another cluster, " + peer.cluster() + ", answers there");
+        }
+        // Without both ids, only the name tells a pod from its namesake in another cluster.
+        return NameLookup.isLiteral(dialed.host()) || NameLookup.isLiteral(member.host())
+                ? Optional.empty()
+                : Optional.of(member + " answers there, which may be of another cluster. If it is not, use that address"
+                        + " in roster.cluster.members");
+    }
+
+    private static boolean isAt(MemberAddress member, Address address) {
+        return member.port() == address.port() && member.host().equalsIgnoreCase(address.host());
+    }
+}

@@ -1,0 +1,34 @@
+package dev.roster.server.store.raft;
+
+import java.lang.reflect.Field;
+
+/** A private field of Atomix 3.1.12, whose transport has no extension points. */
+final class PrivateField {
+
+    private final Field field;
+
+    PrivateField(Class<?> type, String name) {
+        try {
+            field = type.getDeclaredField(name);
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("this is not Atomix 3.1.12", e);
+        }
+        field.setAccessible(true);
+    }
+
+    Object get(Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("made accessible above", e);
+        }
+    }
+
+    void set(Object owner, Object value) {
+        try {
+            field.set(owner, value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("made accessible above", e);
+        }
+    }
+}

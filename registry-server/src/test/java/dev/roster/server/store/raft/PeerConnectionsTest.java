@@ -1,0 +1,197 @@
+package dev.roster.server.store.raft;
+
+import static dev.roster.server.store.raft.PeerConnections.SILENT_CONNECTION_PROBES;
+import static dev.roster.server.store.raft.PeerConnections.SILENT_PEER_PROBES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.atomix.cluster.messaging.impl.ProtocolReply;
+import io.atomix.cluster.messaging.impl.ProtocolRequest;
+import io.atomix.utils.net.Address;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** When connections are closed. They have no sockets, and the test advances their clocks. */
+class PeerConnectionsTest {
+
+    private static final MemberAddress A = MemberAddress.valueOf("a=a.prod:7401");
+    private static final MemberAddress B = MemberAddress.valueOf("b=b.prod:7401");
+    private static final MemberAddress C = MemberAddress.valueOf("c=c.prod:7401");
+    private static final InetAddress OLD_IP = InetAddress.ofLiteral("127.0.0.2");
+    private static final InetAddress NEW_IP = InetAddress.ofLiteral("127.0.0.3");
+
+    private final Map<String, InetAddress> dns = new HashMap<>();
+    private final List<Peer> peers = new ArrayList<>();
+    private final PeerConnections connections = new PeerConnections(new PeerVerifier(A, List.of(A, B, C)),
+            new NameLookup(this::resolve, Runnable::run));
+
+    @Test
+    void aConnectionIsUsableOnceTheRightPeerHasAnswered() {
+        Peer peer = new Peer(B, OLD_IP);
+        assertThat(peer.usable).isNotDone();
+
+        peer.answerAs(B);
+
+        assertThat(peer.usable).isCompletedWithValue(peer.channel);
+    }
+
+    @Test
+    void closesAllConnectionsToASilentPeerThoughItsSuccessorAnswers() {
+        Peer first = new Peer(B, OLD_IP).answerAs(B);
+        Peer second = new Peer(B, OLD_IP).answerAs(B);
+        Peer successor = new Peer(B, NEW_IP).answerAs(B);
+
+        pass(SILENT_PEER_PROBES + 1, () -> successor.answerAs(B));
+
+        assertThat(open()).containsExactly(successor).doesNotContain(first, second);
+    }
+
+    @Test
+    void keepsAPeerThatPausesAgainAndAgain() {
+        Peer peer = new Peer(B, OLD_IP).answerAs(B);
+
+        for (int i = 0; i < 20; i++) {
+            pass(SILENT_PEER_PROBES - 1, () -> {});
+            peer.answerAs(B);
+        }
+
+        assertThat(open()).containsExactly(peer);
+    }
+
+    @Test
+    void aPauseOfThisProcessIsNotThePeersSilence() {
+        Peer peer = new Peer(B, OLD_IP).answerAs(B);
+
+        peer.channel.advanceTimeBy(1, TimeUnit.HOURS);
+        peer.channel.runPendingTasks();
+
+        assertThat(open()).containsExactly(peer);
+    }
+
+    @Test
+    void aConnectionThatSendsALargeMessageHasLongerWhileThePeerAnswersOnAnother() {
+        Peer busy = new Peer(B, OLD_IP).answerAs(B);
+        Peer other = new Peer(B, OLD_IP).answerAs(B);
+
+        pass(SILENT_CONNECTION_PROBES - 1, () -> other.answerAs(B));
+        assertThat(open()).containsExactly(busy, other);
+
+        pass(1, () -> other.answerAs(B));
+        assertThat(open()).containsExactly(other);
+    }
+
+    @Test
+    void aPartOfAResponseIsASignOfLife() {
+        Peer peer = new Peer(B, OLD_IP).answerAs(B);
+
+        pass(2 * SILENT_CONNECTION_PROBES, () -> peer.channel.pipeline().fireChannelReadComplete());
+
+        assertThat(open()).containsExactly(peer);
+    }
+
+    @Test
+    void newConnectionsDoWithoutDnsOnlyWhileOneIsOpen() {
+        Peer peer = new Peer(B, OLD_IP).answerAs(B);
+        assertThat(connections.locate(addressOf(B))).isCompletedWithValue(OLD_IP);
+
+        peer.channel.close();
+        assertThat(connections.locate(addressOf(B))).isCompletedExceptionally();
+
+        dns.put(B.host(), NEW_IP);
+        assertThat(connections.locate(addressOf(B))).isCompletedWithValue(NEW_IP);
+    }
+
+    @Test
+    void aNameThatResolvesToTheWildcardAddressIsAbsent() {
+        dns.put(B.host(), InetAddress.ofLiteral("0.0.0.0"));
+
+        assertThat(connections.locate(addressOf(B))).isCompletedExceptionally();
+    }
+
+    @Test
+    void aMemberOfAnEarlierReleaseIsKeptUntilItsNamePointsElsewhere() {
+        Peer peer = new Peer(B, OLD_IP).answerAs(null);
+
+        pass(2 * SILENT_CONNECTION_PROBES, () -> peer.answerAs(null));
+        dns.put(B.host(), OLD_IP);
+        pass(1, () -> peer.answerAs(null));
+        assertThat(open()).containsExactly(peer);
+
+        dns.put(B.host(), NEW_IP);
+        pass(1, () -> peer.answerAs(null));
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aMemberOfAnEarlierReleaseThatWasTakenForAnotherIsReachedOnceTheStaleNameLapses() {
+        dns.put(B.host(), OLD_IP);
+        dns.put(C.host(), OLD_IP);
+        Peer mistaken = new Peer(C, OLD_IP).answerAs(null);
+        assertThat(new Peer(B, OLD_IP).answerAs(null).usable).isCompletedExceptionally();
+
+        dns.remove(C.host());
+        pass(1, () -> mistaken.answerAs(null));
+
+        assertThat(open()).isEmpty();
+        assertThat(new Peer(B, OLD_IP).answerAs(null).usable).isCompleted();
+    }
+
+    private void pass(int probes, Runnable afterEach) {
+        for (int i = 0; i < probes; i++) {
+            for (Peer peer : peers) {
+                peer.channel.advanceTimeBy(PeerConnections.PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                peer.channel.runPendingTasks();
+            }
+            afterEach.run();
+        }
+    }
+
+    private List<Peer> open() {
+        return peers.stream().filter(peer -> peer.channel.isOpen()).toList();
+    }
+
+    private InetAddress[] resolve(String host) throws UnknownHostException {
+        if (!dns.containsKey(host)) {
+            throw new UnknownHostException(host);
+        }
+        return new InetAddress[]{dns.get(host)};
+    }
+
+    private static Address addressOf(MemberAddress member) {
+        return Address.from(member.host(), member.port());
+    }
+
+    /** The far end of one connection. */
+    private final class Peer {
+
+        final EmbeddedChannel channel = new EmbeddedChannel();
+        final CompletableFuture<Channel> usable = new CompletableFuture<>();
+
+        Peer(MemberAddress dialed, InetAddress ip) {
+            channel.freezeTime();
+            channel.pipeline()
+                    .addLast(connections.watch(addressOf(dialed), new InetSocketAddress(ip, dialed.port()), usable));
+            peers.add(this);
+        }
+
+        /** Answers the next probe; with null, as a member of an earlier release. */
+        Peer answerAs(@Nullable MemberAddress member) {
+            ProtocolRequest probe = channel.readOutbound();
+            channel.writeInbound(member == null
+                    ? new ProtocolReply(probe.id(), new byte[0], ProtocolReply.Status.ERROR_NO_HANDLER)
+                    : new ProtocolReply(probe.id(), new MemberIdentity(member, null).encode(),
+                            ProtocolReply.Status.OK));
+            return this;
+        }
+    }
+}
