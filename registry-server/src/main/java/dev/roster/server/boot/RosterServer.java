@@ -35,6 +35,7 @@ public class RosterServer {
             AgentProgram.launch(args);
             return;
         }
+        DnsCache.shorten();
         builder().listeners(new JsonLogs()).run(args);
         StartGarbage.dropSoon();
     }

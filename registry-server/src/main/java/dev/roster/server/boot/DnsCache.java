@@ -1,0 +1,29 @@
+package dev.roster.server.boot;
+
+import java.security.Security;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shortens the JVM's DNS caches, unless the operator has set them. By default it keeps an address for 30 s and the
+ * absence of one for 10 s, and a member that comes back at a new address would be unreachable for that long.
+ */
+final class DnsCache {
+
+    private static final String SECONDS = "2";
+
+    private DnsCache() {}
+
+    /** Has to run before the first lookup, when the JVM reads these properties. */
+    static void shorten() {
+        shorten("networkaddress.cache.ttl", null, "sun.net.inetaddr.ttl");
+        shorten("networkaddress.cache.negative.ttl", "10", "sun.net.inetaddr.negative.ttl");
+    }
+
+    /** The JVM prefers the security property, even where it only has the value that the JDK ships with. */
+    private static void shorten(String securityProperty, @Nullable String shipped, String systemProperty) {
+        String value = Security.getProperty(securityProperty);
+        if (value == null || value.equals(shipped)) {
+            Security.setProperty(securityProperty, System.getProperty(systemProperty, SECONDS));
+        }
+    }
+}
