@@ -26,7 +26,11 @@ final class Supervised {
         try {
             Class.forName(args[0]).getMethod("main", String[].class).invoke(null, (Object) rest);
         } catch (InvocationTargetException e) {
-            throw new IllegalStateException("the server has failed", e.getCause());
+            // A thread that the failed start left behind would keep the process alive.
+            Thread main = Thread.currentThread();
+            main.getUncaughtExceptionHandler().uncaughtException(main,
+                    new IllegalStateException("the server has failed", e.getCause()));
+            System.exit(1);
         }
     }
 

@@ -7,7 +7,7 @@ public final class ServerMain {
 
     private ServerMain() {}
 
-    /** Runs {@link RosterServer}, or exits with 1 on a Java that is too old. */
+    /** Runs {@link RosterServer}, and exits with 1 if its start fails or Java is too old. */
     public static void main(String[] args) {
         int java = Runtime.version().feature();
         if (java < REQUIRED_JAVA) {
@@ -15,6 +15,18 @@ public final class ServerMain {
                     + " (" + System.getProperty("java.home") + ").");
             System.exit(1);
         }
-        RosterServer.main(args);
+        try {
+            RosterServer.main(args);
+        } catch (Throwable failure) {
+            // A thread that the failed start left behind would keep the process alive, and no supervisor would restart
+            // it.
+            Thread main = Thread.currentThread();
+            try {
+                // Spring Boot's handler prints only what it has not logged yet.
+                main.getUncaughtExceptionHandler().uncaughtException(main, failure);
+            } finally {
+                System.exit(1);
+            }
+        }
     }
 }
