@@ -24,20 +24,24 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Three members of the oldest release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at random
- * moments. On each way members of one version follow a leader of the other. Nothing acknowledged is lost, streams tell every
- * change once and in order, a lock has one holder, who sends heartbeats stays, and no call between two applications fails.
+ * Three members of each release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at
+ * random moments. On each way members of one version follow a leader of the other. Nothing acknowledged is lost,
+ * streams tell every change once and in order, a lock has one holder, who sends heartbeats stays, and no call between
+ * two applications fails.
  *
- * <p>{@code -Droster.upgrade.rounds} says how often, {@code .kills} how many there are on each way, {@code .seed} repeats what
- * clients do and whom kills hit.
+ * <p>{@code -Droster.upgrade.rounds} says how often, {@code .kills} how many there are on each way, {@code .seed}
+ * repeats what clients do and whom kills hit. {@link ReleasedServer} says how to select one release.
  */
 @Isolated
+@Tag("long")
 class RollingUpgradeIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.upgrade.rounds", 1);
@@ -56,9 +60,11 @@ class RollingUpgradeIT {
     @TempDir
     Path directory;
 
-    @Test
-    void losesNothingOnTheWayThereAndBack() throws Exception {
-        Path released = ReleasedServer.require();
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void losesNothingOnTheWayThereAndBack(ReleasedServer release) throws Exception {
+        Path released = release.jar();
+        String releasedVersion = release.reportsDataVersion() ? release.dataVersion().toString() : "-";
         int ordersPort = freePort();
         System.out.println("roster.upgrade.seed=" + SEED);
         try (RosterCluster cluster = RosterCluster.start(3, builder -> {
@@ -83,7 +89,7 @@ class RollingUpgradeIT {
                     upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
                     assertThat(versions(cluster, api)).containsOnly(DataVersion.NEWEST.toString());
                     upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
-                    assertThat(versions(cluster, api)).as("the oldest release says nothing").containsOnly("-");
+                    assertThat(versions(cluster, api)).as("back at %s", release).containsOnly(releasedVersion);
                 }
                 assertThat(heartbeats.missing()).as("instances that were kept alive and are gone").isZero();
             }
@@ -109,6 +115,8 @@ class RollingUpgradeIT {
 
         System.out.print(command.output());
         assertThat(command.exitCode()).as(() -> command.output() + cluster.logTails()).isZero();
+        // Two programs may know the same data version, so that alone does not show that they were exchanged.
+        assertThat(command.output()).contains("Restarted 3 of 3 members.");
         supervisor.awaitCalm();
         publishers.awaitMore();
         System.out.printf("The longest wait for a publication was %d ms%n", publishers.takeLongestWait().toMillis());

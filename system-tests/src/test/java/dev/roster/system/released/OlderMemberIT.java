@@ -29,14 +29,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A server of the release understands all that today's stores: it joins today's as a member and takes its snapshot, and it opens the
- * data directory in which today's has run. Whoever stores something in a new form that it can't read fails here.
+ * A server of each release understands all that today's stores: it joins today's as a member and takes its snapshot,
+ * and it opens the data directory in which today's has run. Whoever stores something in a new form that it can't read
+ * fails here. All begin with the sample of the oldest release, so the cluster stays at data version 1.
  */
+@Tag("long")
 class OlderMemberIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -49,10 +53,11 @@ class OlderMemberIT {
     @TempDir
     Path directory;
 
-    @Test
-    void readsAllThatTodaysServerStores() throws Exception {
-        Path released = ReleasedServer.require();
-        Path data = ReleasedData.unpack(directory);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void readsAllThatTodaysServerStores(ReleasedServer release) throws Exception {
+        Path released = release.jar();
+        Path data = ReleasedData.unpack(ReleasedServer.D517DB3, directory);
         Path joined = Files.createDirectory(directory.resolve("joined"));
         Files.copy(data.resolve("master-key"), joined.resolve("master-key"));
         RosterProcessBuilder todays = settings("member-1", data);
@@ -70,13 +75,13 @@ class OlderMemberIT {
             post(first.address(), token, "/cluster/members", "{\"id\":\"member-2\"}");
             second.start().awaitReady();
             assertThat(snapshots(joined.resolve("raft"))).as("what it took its state from").isNotEmpty();
-            assertUnderstood("joined today's server", second.address(), madeByToken, stored);
+            assertUnderstood(release, "joined today's server", second.address(), madeByToken, stored);
 
             first.stop();
             todays.serverJar(released);
             first.restart();
-            assertUnderstood("opened today's directory", first.address(), madeByToken, stored);
-            assertRefusesALaterDataVersion(first, data);
+            assertUnderstood(release, "opened today's directory", first.address(), madeByToken, stored);
+            assertRefusesALaterDataVersion(release, first, data);
         }
     }
 
@@ -139,27 +144,31 @@ class OlderMemberIT {
         }
     }
 
-    private static void assertUnderstood(String how, URI older, String token, Map<String, JsonNode> stored)
+    private static void assertUnderstood(ReleasedServer release, String how, URI older, String token,
+            Map<String, JsonNode> stored)
             throws Exception {
-        assertThat(StoredState.ask(older, token, "/cluster").has("dataVersion")).as("it is of today").isFalse();
+        assertThat(StoredState.ask(older, token, "/cluster").has("dataVersion")).as("it reports a data version")
+                .isEqualTo(release.reportsDataVersion());
         Map<String, JsonNode> read = StoredState.read(older, token);
         List<String> different = StoredState.missing(read, stored);
         JsonNode audit = StoredState.ask(older, token, "/audit/verification");
         System.out.printf("a server of %s %s: %d answers, %d differences, %d entries of the audit log%n",
-                ReleasedData.RELEASE, how, read.size(), different.size(), audit.path("verified").asLong());
+                release, how, read.size(), different.size(), audit.path("verified").asLong());
         assertThat(read.keySet()).isEqualTo(stored.keySet());
         assertThat(different).isEmpty();
         assertThat(audit.path("intact").asBoolean()).as("%s", audit).isTrue();
     }
 
     /** What today's server writes into its directory when all have agreed on a later version. */
-    private static void assertRefusesALaterDataVersion(RosterProcess older, Path data) throws IOException {
+    private static void assertRefusesALaterDataVersion(ReleasedServer release, RosterProcess older, Path data)
+            throws IOException {
         older.stop();
-        Files.writeString(data.resolve("member"), "format=2\nmember=member-1\n");
+        String format = "format=" + (release.dataVersion().number() + 1);
+        Files.writeString(data.resolve("member"), format + "\nmember=member-1\n");
 
         older.start();
 
         await("it ends").atMost(PATIENCE).until(() -> !older.isRunning());
-        assertThat(older.logTail()).contains("was written by another version: [format=2, member=member-1]");
+        assertThat(older.logTail()).contains("was written by another version: [" + format + ", member=member-1]");
     }
 }

@@ -16,10 +16,8 @@ import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The samples of what a server of the release has stored, and ways into a server that runs with them. */
+/** The samples of what the servers of the releases have stored, and ways into a server that runs with them. */
 final class ReleasedData {
-
-    static final String RELEASE = "d517db3";
 
     private ReleasedData() {}
 
@@ -37,9 +35,9 @@ final class ReleasedData {
                 .requestTimeout(Duration.ofSeconds(30)).build();
     }
 
-    static Path unpack(Path directory) throws IOException {
+    static Path unpack(ReleasedServer release, Path directory) throws IOException {
         Path data = directory.resolve("data");
-        try (ZipInputStream zip = new ZipInputStream(resource("data-" + RELEASE + ".zip"))) {
+        try (ZipInputStream zip = new ZipInputStream(resource("data-" + release + ".zip"))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = data.resolve(entry.getName());
                 Files.createDirectories(file.getParent());

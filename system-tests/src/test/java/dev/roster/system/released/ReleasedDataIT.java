@@ -1,5 +1,7 @@
 package dev.roster.system.released;
 
+import static dev.roster.system.released.ReleasedServer.AD65D1C;
+import static dev.roster.system.released.ReleasedServer.D517DB3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.config.ConfigFormat;
@@ -16,31 +18,27 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.Objects;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What users have stored opens whole: each answer that the server of the release gave about its own data, today's gives as well.
- * {@code -Droster.released.record=true} first has the released server say what it answers.
+ * What users have stored opens whole: each answer that the server of a release gave about its own data, today's gives
+ * as well. {@code -Droster.released.record=true} first has the {@linkplain ReleasedServer#selected() selected} servers
+ * say what they answer.
  */
 class ReleasedDataIT {
 
-    private static final Path ANSWERS = Path
-            .of("src/test/resources/dev/roster/system/released/answers-" + ReleasedData.RELEASE + ".json");
-
     /** Entries of the audit log that the samples have. */
-    private static final long AUDITED_IN_DATA = 302;
-    private static final long AUDITED_IN_BACKUP = 200;
+    private static final Map<ReleasedServer, Long> AUDITED_IN_DATA = Map.of(D517DB3, 302L, AD65D1C, 54L);
+    private static final Map<ReleasedServer, Long> AUDITED_IN_BACKUP = Map.of(D517DB3, 200L, AD65D1C, 54L);
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -49,21 +47,26 @@ class ReleasedDataIT {
 
     @BeforeAll
     static void recordAnswers(@TempDir Path directory) throws Exception {
-        if (Boolean.getBoolean("roster.released.record")) {
-            Path data = ReleasedData.unpack(directory);
-            try (RosterProcess server = start(settings(data).serverJar(ReleasedServer.require()))) {
-                JSON.writeValue(ANSWERS.toFile(), StoredState.read(server.address(), ReleasedData.token(server, data)));
+        if (!Boolean.getBoolean("roster.released.record")) {
+            return;
+        }
+        for (ReleasedServer release : ReleasedServer.selected()) {
+            Path data = ReleasedData.unpack(release, directory.resolve(release.toString()));
+            try (RosterProcess server = start(settings(data).serverJar(release.jar()))) {
+                JSON.writeValue(answers(release).toFile(),
+                        read(release, server.address(), ReleasedData.token(server, data)));
             }
         }
     }
 
-    @Test
-    void opensADirectoryWhoseServerWasKilled() throws Exception {
-        Path data = ReleasedData.unpack(directory);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void opensADirectoryWhoseServerWasKilled(ReleasedServer release) throws Exception {
+        Path data = ReleasedData.unpack(release, directory);
 
         try (RosterProcess server = start(settings(data))) {
             String token = ReleasedData.token(server, data);
-            assertWhole(server, token, AUDITED_IN_DATA);
+            assertWhole(release, server, token, AUDITED_IN_DATA.get(release));
             try (RosterClient client = ReleasedData.client(server.address(), Credentials.token(token))) {
                 client.configs().create("after", new PublishRequest(ConfigFormat.TEXT, "by today's server", null));
                 server.kill();
@@ -73,23 +76,26 @@ class ReleasedDataIT {
         }
     }
 
-    @Test
-    void restoresABackup() throws Exception {
-        Path before = ReleasedData.unpack(directory);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void restoresABackup(ReleasedServer release) throws Exception {
+        Path before = ReleasedData.unpack(release, directory);
         Path data = Files.createDirectory(directory.resolve("restored"));
         // What 'restore' does for a member that has not started yet.
-        try (InputStream backup = ReleasedData.resource("backup-" + ReleasedData.RELEASE + ".roster")) {
+        try (InputStream backup = ReleasedData.resource("backup-" + release + ".roster")) {
             Files.copy(backup, data.resolve("restore.seed"));
         }
         Files.copy(before.resolve("master-key"), data.resolve("master-key"));
 
         try (RosterProcess server = start(settings(data))) {
-            assertWhole(server, ReleasedData.token(server, before), AUDITED_IN_BACKUP);
+            assertWhole(release, server, ReleasedData.token(server, before), AUDITED_IN_BACKUP.get(release));
         }
     }
 
+    /** A sample has an instance with a TCP check. Its address is not ours, so the server may call none. */
     private static RosterProcessBuilder settings(Path data) {
-        return RosterProcess.builder().dataDirectory(data).jvmOptions("-Xmx1g");
+        return RosterProcess.builder().dataDirectory(data).jvmOptions("-Xmx1g")
+                .property("roster.check.denied-addresses", "0.0.0.0/0,::/0");
     }
 
     private static RosterProcess start(RosterProcessBuilder settings) {
@@ -102,25 +108,64 @@ class ReleasedDataIT {
         }
     }
 
-    private static void assertWhole(RosterProcess server, String token, long audited)
+    private static Path answers(ReleasedServer release) {
+        return Path.of("src/test/resources/dev/roster/system/released/answers-" + release + ".json");
+    }
+
+    private static Map<String, JsonNode> read(ReleasedServer release, URI server, String token)
             throws IOException, InterruptedException {
-        Map<String, JsonNode> now = StoredState.read(server.address(), token);
+        Map<String, JsonNode> state = StoredState.read(server, token);
+        if (release == AD65D1C) {
+            state.putAll(StoredState.readKeysAndGrants(server, token, "default"));
+            state.putAll(StoredState.readKeysAndGrants(server, token, "shop"));
+            removeCheckResults(state, "EU--stock");
+        }
+        return state;
+    }
+
+    /**
+     * The check of this service begins to fail seconds after the start, so its results depend on when they are read.
+     */
+    private static void removeCheckResults(Map<String, JsonNode> state, String name) {
+        ObjectNode service = (ObjectNode) state.get("/namespaces/default/services/" + name);
+        service.remove("protection");
+        for (JsonNode instance : service.path("instances")) {
+            ((ObjectNode) instance).remove(List.of("status", "statusSince", "statusChanges", "revision"));
+            instance.path("checks").forEach(check -> ((ObjectNode) check).remove(List.of("status", "output", "since")));
+        }
+        for (JsonNode summary : state.get("/namespaces/default/services?limit=1000").path("items")) {
+            if (summary.path("name").asString().equals(name)) {
+                ((ObjectNode) summary).remove("healthy");
+            }
+        }
+    }
+
+    private static void assertWhole(ReleasedServer release, RosterProcess server, String token, long audited)
+            throws IOException, InterruptedException {
+        Map<String, JsonNode> now = read(release, server.address(), token);
         Map<String, JsonNode> released = new TreeMap<>();
-        JSON.readTree(ANSWERS).properties().forEach(answer -> released.put(answer.getKey(), answer.getValue()));
+        JSON.readTree(answers(release)).properties()
+                .forEach(answer -> released.put(answer.getKey(), answer.getValue()));
         List<String> missing = StoredState.missing(released, now);
-        System.out.printf("%d answers of %s compared, %d differences%n", released.size(), ReleasedData.RELEASE,
+        System.out.printf("%d answers of %s compared, %d differences%n", released.size(), release,
                 missing.size());
         assertThat(missing).isEmpty();
-        assertHoldsWhatItIsSaidToHold(now);
 
         JsonNode audit = StoredState.ask(server.address(), token, "/audit/verification");
         assertThat(audit.path("intact").asBoolean()).as("%s", audit).isTrue();
         assertThat(audit.path("verified").asLong()).as("%s", audit).isGreaterThanOrEqualTo(audited);
-        assertPeopleCanWorkOn(server.address(), token);
+        switch (release) {
+            case D517DB3 -> {
+                assertHoldsSampleOfD517db3(now);
+                assertUserSignsIn(server.address());
+            }
+            case AD65D1C -> assertHoldsSampleOfAd65d1c(now);
+        }
+        assertSecretsAreDecrypted(server.address(), token);
     }
 
     /** What is said of the samples, so that an answer that was wrong then is noticed, too. */
-    private static void assertHoldsWhatItIsSaidToHold(Map<String, JsonNode> state) {
+    private static void assertHoldsSampleOfD517db3(Map<String, JsonNode> state) {
         String here = "/namespaces/default";
         JsonNode payments = state.get(here + "/services/payments");
         assertThat(payments.path("instances").findValuesAsString("id")).containsExactly("p1", "p2", "p3");
@@ -132,11 +177,34 @@ class ReleasedDataIT {
         assertThat(state.keySet()).noneMatch(path -> path.contains("/configs/big"));
     }
 
-    /** A user signs in with the password of then, and secrets can be decrypted, also those whose key was replaced. */
-    private static void assertPeopleCanWorkOn(URI server, String token) {
+    private static void assertHoldsSampleOfAd65d1c(Map<String, JsonNode> state) {
+        String shop = "/namespaces/shop";
+        assertThat(state.get(shop + "/services/payments").path("instances").findValuesAsString("id"))
+                .containsExactly("p0", "p1", "p2");
+        assertThat(state.get(shop + "/configs/orders").path("content").asString()).startsWith("limit: 1\n");
+        assertThat(state.get(shop + "/grants").findValuesAsString("holder")).containsExactly("user:eve");
+        assertThat(state.get(shop + "/applications").findValuesAsString("name")).containsExactly("orders");
+
+        String here = "/namespaces/default";
+        String tree = here + "/keys?limit=1000&tree=";
+        assertThat(state.get(tree + "keys").findValuesAsString("key")).hasSize(7).contains("/jobs/0", "/jobs/6");
+        assertThat(state.get(tree + "etcd-v2").findValuesAsString("key")).contains("/dir0/k0", "/dir1/k0");
+        assertThat(state.get(tree + "consul").findValuesAsString("key")).hasSize(6).contains("app/k0", "app/k5");
+        assertThat(state.get(tree + "zookeeper").findValuesAsString("key")).contains("/app/q/n-0000000004");
+        assertThat(state.get(here + "/services/web").findValuesAsString("protocol")).containsExactly("consul");
+        assertThat(state.get(here + "/services/EU--stock").findValuesAsString("protocol")).containsExactly("nacos");
+        assertThat(state.get(here + "/configs/EU.stock").path("content").asString()).isEqualTo("a: 1\n");
+    }
+
+    /** With the password of then. */
+    private static void assertUserSignsIn(URI server) {
         try (RosterClient ann = ReleasedData.client(server, Credentials.user("ann", "correct horse battery"))) {
             assertThat(ann.security().identity().role()).isEqualTo(Role.EDITOR);
         }
+    }
+
+    /** Also those whose key was replaced. */
+    private static void assertSecretsAreDecrypted(URI server, String token) {
         try (RosterClient admin = ReleasedData.client(server, Credentials.token(token))) {
             admin.security().putUser("reader",
                     new UserRequest(Role.EDITOR, "a password of today", null, List.of("secrets")));

@@ -1,5 +1,6 @@
 package dev.roster.system.released;
 
+import dev.roster.server.store.DataVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,24 +10,60 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server of the oldest release that others have to live with, built once from the history of this repository and kept below
- * {@code target}. {@code -Droster.released.jar} names one that is there already.
+ * The server of a release, built once from the history of this repository and kept below {@code target}.
+ *
+ * <p>{@code -Droster.released.commit} selects one release for the tests that otherwise run with each. {@code
+ * -Droster.released.jar} names a ready jar of that release, or of the oldest if none is selected.
  */
-public final class ReleasedServer {
+public enum ReleasedServer {
 
-    /** What users run who never upgraded. */
-    private static final String COMMIT = "d517db3";
+    D517DB3(DataVersion.FIRST), AD65D1C(DataVersion.FEDERATION);
 
-    private static final Path HOME = Path.of("target", "released", COMMIT).toAbsolutePath();
-    private static final Path JAR = HOME.resolve("server-exec.jar");
     private static final long LIMIT_MINUTES = 15;
 
-    private ReleasedServer() {}
+    private final DataVersion dataVersion;
+
+    ReleasedServer(DataVersion dataVersion) {
+        this.dataVersion = dataVersion;
+    }
+
+    /** Returns the release that {@code -Droster.released.commit} names, else all of them, the oldest first. */
+    public static List<ReleasedServer> selected() {
+        String commit = System.getProperty("roster.released.commit");
+        List<ReleasedServer> selected = Stream.of(values())
+                .filter(release -> commit == null || release.toString().equals(commit)).toList();
+        if (selected.isEmpty()) {
+            throw new IllegalArgumentException("roster.released.commit=" + commit + " is none of " + List.of(values()));
+        }
+        return selected;
+    }
+
+    /** Returns the {@linkplain #jar() jar} of the oldest release. */
+    public static Path require() {
+        return D517DB3.jar();
+    }
+
+    /** Returns the newest data version that this release can read. */
+    public DataVersion dataVersion() {
+        return dataVersion;
+    }
+
+    /** Tells whether its members report data versions in {@code GET /api/v1/cluster}. */
+    public boolean reportsDataVersion() {
+        return dataVersion.isAfter(DataVersion.FIRST);
+    }
+
+    /** Returns the abbreviated commit, as Git and the names of the samples have it. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 
     /**
      * Goes on only where the server can be had: a shallow clone has no history to build it from, and the test is skipped there and
@@ -34,21 +71,22 @@ public final class ReleasedServer {
      *
      * @return its executable jar
      */
-    public static synchronized Path require() {
+    public synchronized Path jar() {
         String given = System.getProperty("roster.released.jar");
-        if (given != null) {
+        if (given != null && this == selected().getFirst()) {
             return Path.of(given);
         }
+        Path jar = home().resolve("server-exec.jar");
         try {
-            if (!Files.exists(JAR)) {
-                if (run(Path.of("."), List.of("git", "cat-file", "-e", COMMIT + "^{commit}")) != 0) {
+            if (!Files.exists(jar)) {
+                if (run(Path.of("."), List.of("git", "cat-file", "-e", this + "^{commit}")) != 0) {
                     System.out.printf("%n*** %s is not in this clone's history: MEMBERS OF TWO VERSIONS ARE NOT TESTED."
-                            + " 'git fetch --unshallow' brings it. ***%n%n", COMMIT);
-                    Assumptions.abort("SKIPPED: no commit " + COMMIT + " in this clone (docs/operating/tools.md)");
+                            + " 'git fetch --unshallow' brings it. ***%n%n", this);
+                    Assumptions.abort("SKIPPED: no commit " + this + " in this clone (docs/operating/tools.md)");
                 }
-                build();
+                build(jar);
             }
-            return JAR;
+            return jar;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -57,12 +95,12 @@ public final class ReleasedServer {
         }
     }
 
-    private static void build() throws IOException, InterruptedException {
-        Path source = HOME.resolve("source");
+    private void build(Path jar) throws IOException, InterruptedException {
+        Path source = home().resolve("source");
         delete(source);
         Files.createDirectories(source);
-        Path archive = HOME.resolve("source.zip");
-        check(Path.of(".."), List.of("git", "archive", "--format=zip", "--output=" + archive, COMMIT));
+        Path archive = home().resolve("source.zip");
+        check(Path.of(".."), List.of("git", "archive", "--format=zip", "--output=" + archive, toString()));
         check(source, List.of("jar", "--extract", "--file", archive.toString()));
         List<String> build = new ArrayList<>(
                 List.of("sh", "./mvnw", "-B", "-q", "-ntp", "-Dquick", "-pl", "registry-server", "-am", "package"));
@@ -73,25 +111,25 @@ public final class ReleasedServer {
         }
         long began = System.nanoTime();
         check(source, build);
-        System.out.printf("The server of %s was built in %d s%n", COMMIT,
+        System.out.printf("The server of %s was built in %d s%n", this,
                 Duration.ofNanos(System.nanoTime() - began).toSeconds());
         try (Stream<Path> built = Files.list(source.resolve("registry-server/target"))) {
-            Path jar = built.filter(file -> file.toString().endsWith("-exec.jar")).findFirst().orElseThrow();
-            Files.move(jar, JAR, StandardCopyOption.ATOMIC_MOVE);
+            Path made = built.filter(file -> file.toString().endsWith("-exec.jar")).findFirst().orElseThrow();
+            Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE);
         }
         delete(source);
         Files.delete(archive);
     }
 
-    private static void check(Path directory, List<String> command) throws IOException, InterruptedException {
+    private void check(Path directory, List<String> command) throws IOException, InterruptedException {
         int code = run(directory, command);
         if (code != 0) {
             throw new IOException(command + " ended with code " + code + ": " + Files.readString(log()));
         }
     }
 
-    private static int run(Path directory, List<String> command) throws IOException, InterruptedException {
-        Files.createDirectories(HOME);
+    private int run(Path directory, List<String> command) throws IOException, InterruptedException {
+        Files.createDirectories(home());
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(log().toFile());
         // The build that runs this test has told its own what it is.
@@ -109,8 +147,12 @@ public final class ReleasedServer {
         return process.exitValue();
     }
 
-    private static Path log() {
-        return HOME.resolve("log");
+    private Path home() {
+        return Path.of("target", "released", toString()).toAbsolutePath();
+    }
+
+    private Path log() {
+        return home().resolve("log");
     }
 
     private static void delete(Path tree) throws IOException {

@@ -45,6 +45,23 @@ final class StoredState implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the answers about a namespace's keys, grants and applications, for which the oldest release has no
+     * routes.
+     */
+    static Map<String, JsonNode> readKeysAndGrants(URI server, String token, String namespace)
+            throws IOException, InterruptedException {
+        try (StoredState state = new StoredState(server, token)) {
+            String path = "/namespaces/" + namespace;
+            for (String tree : List.of("keys", "etcd-v2", "consul", "zookeeper")) {
+                state.get(path + "/keys" + ALL + "&tree=" + tree);
+            }
+            state.get(path + "/grants");
+            state.get(path + "/applications");
+            return state.answers;
+        }
+    }
+
     /** Returns one answer of what goes on by itself, such as the audit log. */
     static JsonNode ask(URI server, String token, String path) throws IOException, InterruptedException {
         try (StoredState state = new StoredState(server, token)) {
