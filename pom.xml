@@ -126,6 +126,12 @@
         <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
         <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
+        <!-- JUnit tags that Surefire and Failsafe select and leave out. The profiles long, named-test and named-it change them. -->
+        <roster.test.tags/>
+        <roster.test.excluded-tags>long</roster.test.excluded-tags>
+        <roster.it.tags/>
+        <roster.it.excluded-tags>long</roster.it.excluded-tags>
+
         <!-- Options that the server's JVM needs; tests and the launcher use the same file (docs/operating/jvm.md). -->
         <roster.jvm.options>"@${maven.multiModuleProjectDirectory}/registry-server/jvm.options"</roster.jvm.options>
         <!-- Tests run most code a few times: a JVM that only begins to optimize it, and collects with one thread, needs half the time.
@@ -595,6 +601,8 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <trimStackTrace>false</trimStackTrace>
+                        <groups>${roster.it.tags}</groups>
+                        <excludedGroups>${roster.it.excluded-tags}</excludedGroups>
                         <systemPropertyVariables>
                             <!-- Servers that tests start are unpacked here once, and start in half the time. -->
                             <roster.server.unpack-to>${maven.multiModuleProjectDirectory}/registry-server/target/unpacked</roster.server.unpack-to>
@@ -814,6 +822,8 @@
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
+                    <groups>${roster.test.tags}</groups>
+                    <excludedGroups>${roster.test.excluded-tags}</excludedGroups>
                 </configuration>
             </plugin>
 
@@ -915,6 +925,41 @@
                 <module>benchmarks/eureka-server</module>
                 <module>benchmarks/startup</module>
             </modules>
+        </profile>
+        <!-- Only the tests with @Tag("long"), which other builds leave out. -->
+        <profile>
+            <id>long</id>
+            <properties>
+                <roster.test.tags>long</roster.test.tags>
+                <roster.test.excluded-tags/>
+                <roster.it.tags>long</roster.it.tags>
+                <roster.it.excluded-tags/>
+            </properties>
+        </profile>
+        <!-- A test that -Dtest or -Dit.test names runs whatever its tag. These two come after long, so that they override it. -->
+        <profile>
+            <id>named-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <roster.test.tags/>
+                <roster.test.excluded-tags/>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-it</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <roster.it.tags/>
+                <roster.it.excluded-tags/>
+            </properties>
         </profile>
         <!-- An answer in minutes for a change in one feature of the server: its tests and the rules of packages, no others. -->
         <profile>

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -160,6 +161,7 @@ class AllClientsIT {
 
     @Test
     @Order(5)
+    @Tag("long")
     void randomKillsLoseNoLivingInstanceAndKeepNoDeadOne() throws InterruptedException {
         System.out.println("roster.clients.seed=" + SEED);
         Random random = new Random(SEED);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code eureka.changes} and {@code eureka.seed} choose the run.
  */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("long")
 class EurekaDeltaIT {
 
     private static final int CHANGES = Integer.getInteger("eureka.changes", 200);

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real application with the discovery of Spring Cloud Zookeeper. */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("long")
 class SpringZookeeperIT {
 
     private static final String NAME = "keeper";

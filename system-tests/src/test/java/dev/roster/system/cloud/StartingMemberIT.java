@@ -15,9 +15,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that starts without the others cannot catch up, so it stays in the state that others leave within a second. */
+@Tag("long")
 class StartingMemberIT {
 
     private final List<ProtocolPorts> ports = new ArrayList<>();

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * {@code target/screenshots}. {@code -Droster.pages=REGEX} chooses pages by the names of their tests.
  */
 @ResourceLock(CompanyConsole.LOCK)
+@Tag("long")
 class EveryPageIT {
     private static final boolean SCREENSHOTS = System.getProperty("roster.screenshots") != null;
     private static final Pattern CHOSEN = Pattern.compile(System.getProperty("roster.pages", ""));

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The console without a pointer: shortcuts, rows, and the hits that appear below the search field. */
 @ResourceLock(CompanyConsole.LOCK)
+@Tag("long")
 class KeyboardIT {
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();

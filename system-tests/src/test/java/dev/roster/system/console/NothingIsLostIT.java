@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever comes between an editor and publishing, the text is kept and the pages lead on until it is live. */
 @ResourceLock(CompanyConsole.LOCK)
+@Tag("long")
 class NothingIsLostIT {
     private static final String FIRST = "timeout: 5s\nhost: bank.internal\nport: 443\nretries: 1\n";
     private static final String MINE = FIRST.replace("5s", "8s");

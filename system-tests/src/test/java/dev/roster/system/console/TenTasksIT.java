@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * production. Typing with Enter is one click; typing alone is none.
  */
 @ResourceLock(CompanyConsole.LOCK)
+@Tag("long")
 class TenTasksIT {
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();

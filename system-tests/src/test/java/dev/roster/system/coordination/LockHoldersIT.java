@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Droster.coordination.rounds} says how often the leader is killed.
  */
 @Isolated
+@Tag("long")
 class LockHoldersIT {
     private static final int ROUNDS = Integer.getInteger("roster.coordination.rounds", 1);
     private static final long SEED = Long.getLong("roster.coordination.seed", System.nanoTime());

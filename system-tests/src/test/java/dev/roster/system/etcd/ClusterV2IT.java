@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Version 2 on three members. */
 @Isolated
 @Timeout(180)
+@Tag("long")
 class ClusterV2IT {
 
     private static final int WRITES = 600;

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -47,6 +48,7 @@ class DiscoveryUrlIT {
     }
 
     @Test
+    @Tag("long")
     void processesBeginAClusterThoughOneIsKilledWhileItWaits(SideBySide both) {
         String path = "/v2/keys/discovery/processes";
         assertThat(both.etcd().http("PUT", path + "/_config/size", "value=2").statusCode()).isEqualTo(201);

@@ -30,6 +30,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
  * given back when they go. The member ends if its heap runs out. Figures of its memory are printed.
  */
 @Timeout(120)
+@Tag("long")
 class LimitsIT {
     private static final int MEBIBYTE = 1024 * 1024;
 

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * what the caller was told holds. {@code -Droster.fault.change-set-kills} says how often.
  */
 @Isolated
+@Tag("long")
 class ChangeSetKillsIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.fault.change-set-kills", 2);

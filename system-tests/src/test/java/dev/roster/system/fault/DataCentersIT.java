@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import tools.jackson.databind.JsonNode;
  * swallow everything for a while. With {@code -Droster.datacenters.long=true} there are more changes, east is killed
  * meanwhile, and in the end it starts without its settings.
  */
+@Tag("long")
 class DataCentersIT {
     private static final boolean LONG = Boolean.getBoolean("roster.datacenters.long");
     private static final int CHANGES = LONG ? 1000 : 60;

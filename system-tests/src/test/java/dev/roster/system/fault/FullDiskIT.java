@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * one. {@code -Droster.fault.full-disks} says how often.
  */
 @Isolated
+@Tag("long")
 class FullDiskIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.fault.full-disks", 1);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * somebody else looks up a service ten times a second: no lookup may fail, and the member must not end. How long lookups took is
  * printed, not judged: the machine has other work, too.
  */
+@Tag("long")
 class OneCallerIT {
     private static final String CHECK = "/api/v1/namespaces/x/configs/x/check";
     private static final int LOOKUPS = 20;

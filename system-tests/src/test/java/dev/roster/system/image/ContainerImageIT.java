@@ -20,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class ContainerImageIT {
     }
 
     @Test
+    @Tag("long")
     void keepsWhatItAcknowledgedOverAKill() throws IOException, InterruptedException {
         awaitReady();
         var item = "/api/v1/namespaces/default/configs/greeting";

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher itself, with a JDK, asks a server with TLS whose authority the JDK does not know. */
+@Tag("long")
 class LauncherTlsIT {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -46,6 +47,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Isolated("a scrape that is late for want of a processor is an alert")
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class ClusterAlertsIT {
     private static final boolean LONG = Boolean.getBoolean(Provokes.LONG);
     private static final Pattern LABEL = Pattern.compile("\\{\\{(\\w+)}}");

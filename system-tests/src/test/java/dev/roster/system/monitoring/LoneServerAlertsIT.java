@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Causes that take long and need no cluster. Hold times are divided by {@link Rules#FASTER}. */
 @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class LoneServerAlertsIT {
 
     @TempDir

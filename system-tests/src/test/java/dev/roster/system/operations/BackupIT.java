@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("long")
     void beginsAnEmptyClusterWithABackup() {
         for (int member = 1; member <= 3; member++) {
             ServerCommand restore = ServerCommand.run(folder, "restore", file.toString(),

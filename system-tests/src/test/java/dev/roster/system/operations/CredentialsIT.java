@@ -18,10 +18,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Credentials that are right are never called wrong, be it by a member that has lost its data and finds no other. */
+@Tag("long")
 class CredentialsIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class DoctorIT {
     }
 
     @Test
+    @Tag("long")
     void warnsOfASlowDisk() throws Exception {
         List<String> slow = List.of(Tools.require("strace").toString(), "-f", "-qq", "--seccomp-bpf", "-o", "/dev/null",
                 "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:delay_enter=40ms");
@@ -60,6 +62,7 @@ class DoctorIT {
     }
 
     @Test
+    @Tag("long")
     void tellsOfAFullDisk() throws Exception {
         Path disk = Files.createDirectory(folder.resolve("disk"));
         assumeTrue(run(List.of("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk.toString())).exitCode() == 0,
@@ -79,6 +82,7 @@ class DoctorIT {
     }
 
     @Test
+    @Tag("long")
     void tellsOfAnExpiredCertificate() throws Exception {
         run(List.of(BIN.resolve("keytool").toString(), "-genkeypair", "-keyalg", "EC", "-dname",
                 "CN=roster.example.org",

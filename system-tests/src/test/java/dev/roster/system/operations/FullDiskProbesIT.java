@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What balancers are told of a member whose disk fills up. Takes file systems of its own, and so the right to mount them. */
+@Tag("long")
 class FullDiskProbesIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

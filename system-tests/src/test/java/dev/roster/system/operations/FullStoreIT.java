@@ -21,12 +21,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A member with the heap that the image and the chart give it, and no settings, is written to as fast as it goes: it has to refuse
  * before it runs out of memory. Documents are longer than half a region of the collector, which costs most.
  */
+@Tag("long")
 class FullStoreIT {
     private static final int WRITERS = 16;
     private static final int DOCUMENT_BYTES = 530_000;

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -44,6 +45,7 @@ class MembersIT {
     }
 
     @Test
+    @Tag("long")
     void speakOfEachOtherOnceWhenOneDiesAndOnceWhenItIsBack() {
         RosterProcess leader = cluster.awaitLeader();
         String leads = cluster.id(leader);
@@ -109,6 +111,7 @@ class MembersIT {
     }
 
     @Test
+    @Tag("long")
     void leaveWhenTheyAreAskedThemselves() throws Exception {
         RosterProcess leaves = cluster.followers().getFirst();
         String name = cluster.id(leaves);
@@ -123,6 +126,7 @@ class MembersIT {
     }
 
     @Test
+    @Tag("long")
     void stayAndServeAgainWhenTheyTurnOutToBeNeeded() throws Exception {
         RosterProcess leader = cluster.awaitLeader();
         RosterProcess leaves = cluster.followers().getFirst();

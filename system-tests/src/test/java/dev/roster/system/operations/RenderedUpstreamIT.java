@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tries no second backend and the callers try nothing again, so each request to one that has gone is counted.
  */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("long")
 class RenderedUpstreamIT {
     private static final Path SAMPLE = Path.of("../config-samples/rendered-files/nginx");
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -38,6 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,6 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  * commands by its path. With {@code -Droster.backup.long=true} there are three members, whose leader is killed, the storage is away for
  * a while, and a new server begins with the file.
  */
+@Tag("long")
 class ScheduledBackupIT {
     private static final boolean LONG = Boolean.getBoolean("roster.backup.long");
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -23,6 +23,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.SslBundle;
@@ -116,6 +117,7 @@ class ServerTlsIT {
     }
 
     @Test
+    @Tag("long")
     void takesUpAReplacedCertificateAndNothingThatDoesNotFit() throws Exception {
         int port = strict.address().getPort();
         X509Certificate before = shown(port);
@@ -140,6 +142,7 @@ class ServerTlsIT {
     }
 
     @Test
+    @Tag("long")
     void takesUpAReplacedCertificateOfTheManagementPort() throws Exception {
         X509Certificate before = shown(managementPort);
         Path next = certificates("next-management");
@@ -177,6 +180,7 @@ class ServerTlsIT {
     }
 
     @Test
+    @Tag("long")
     void isAskedByCommandsAndAConsoleElsewhereThatKnowItsCertificate() throws Exception {
         Path store = own.resolve("web.p12");
         Path certificate = own.resolve("web.crt");

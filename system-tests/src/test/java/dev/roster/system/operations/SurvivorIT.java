@@ -18,10 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three disks are lost, and all three members serve again: by the commands that docs/operating/cluster.md has. */
+@Tag("long")
 class SurvivorIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int DOCUMENTS = 20;

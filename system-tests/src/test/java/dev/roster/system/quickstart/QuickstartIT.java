@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in {@code docs/start} work as they stand, with the packages that {@code bin/roster install} publishes. */
+@Tag("long")
 class QuickstartIT {
     private static final List<String> LIBRARIES = List.of("registry-api", "registry-client", "registry-client-starter",
             "registry-client-starter-boot3", "registry-test");

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * machine, too. More dead members: {@code -Droster.mass-failure.kills=10}.
  */
 @Isolated
+@Tag("long")
 class MassFailureIT {
     private static final int KILLS = Integer.getInteger("roster.mass-failure.kills", 1);
     private static final int CHECKED = 30;

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * them makes, {@code -Droster.registry-watch.seed} repeats what clients do and who is struck.
  */
 @Isolated
+@Tag("long")
 class RegistryWatchIT {
     private static final long CHANGES = Long.getLong("roster.registry-watch.changes", 5_000);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("roster.registry-watch.seconds", 3_600));

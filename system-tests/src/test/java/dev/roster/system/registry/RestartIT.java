@@ -23,10 +23,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that is killed, and stopped, and started again: who is heard lives on, and nothing is left where it does not belong. */
+@Tag("long")
 class RestartIT {
     private static final Path OPTIONS = Path.of("..", "registry-server", "jvm.options").toAbsolutePath().normalize();
     private static final Duration PATIENCE = Duration.ofSeconds(60);

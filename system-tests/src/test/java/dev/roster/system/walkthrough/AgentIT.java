@@ -37,6 +37,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
@@ -52,6 +53,7 @@ import org.xbill.DNS.Type;
  * meanwhile without a copy of its own. It is printed what was asked, and how long after the servers' return all was current. With
  * {@code -Droster.agent.long=true} they are away for ten minutes; {@code -Droster.agent.members=3} makes them a cluster.
  */
+@Tag("long")
 class AgentIT {
     private static final Duration OUTAGE = Boolean.getBoolean("roster.agent.long")
             ? Duration.ofMinutes(10)

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Gray releases with two instances of a sample application: one that does not fit and takes itself back, with nobody looking
  * on, and one that fits and reaches everybody.
  */
+@Tag("long")
 class GrayReleaseIT {
 
     @RegisterExtension

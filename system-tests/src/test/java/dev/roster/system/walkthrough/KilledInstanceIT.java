@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Droster.killed-instance.cached=true} a second caller stands beside the first, in which nobody takes changes out of Spring Cloud
  * LoadBalancer's cache: its default of 35 s, as starters have it that do not.
  */
+@Tag("long")
 class KilledInstanceIT {
 
     @RegisterExtension

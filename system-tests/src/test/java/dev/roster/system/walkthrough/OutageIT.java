@@ -29,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * configuration, and it is printed how long that took. For as long as one likes, and with a cluster:
  * {@code -Droster.outage.seconds=600 -Droster.outage.members=3}.
  */
+@Tag("long")
 class OutageIT {
     private static final Duration OUTAGE = Duration.ofSeconds(Integer.getInteger("roster.outage.seconds", 3));
     private static final int MEMBERS = Integer.getInteger("roster.outage.members", 1);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * application: no call fails, and nobody repeats one. More rounds: {@code -Droster.rolling-restart.rounds=10}.
  */
 @Isolated
+@Tag("long")
 class RollingRestartIT {
 
     @RegisterExtension
