@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +35,17 @@ class ServerMainTest {
                 }
             });
             Runtime.getRuntime().addShutdownHook(new Thread(
-                    () -> System.out.println("DNS cache: " + Security.getProperty("networkaddress.cache.ttl") + ", "
-                            + Security.getProperty("networkaddress.cache.negative.ttl") + ".")));
+                    () -> System.out.println("DNS cache: " + policy("get") + ", " + policy("getNegative") + ".")));
             ServerMain.main(arguments);
+        }
+
+        /** Returns what the JVM goes by, which the properties do not show if they were set too late. */
+        private static Object policy(String method) {
+            try {
+                return Class.forName("sun.net.InetAddressCachePolicy").getMethod(method).invoke(null);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 
@@ -65,6 +72,7 @@ class ServerMainTest {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
+        command.add("--add-exports=java.base/sun.net=ALL-UNNAMED");
         command.addAll(options);
         command.add(WithLeftoverThread.class.getName());
         command.addAll(List.of(arguments));
