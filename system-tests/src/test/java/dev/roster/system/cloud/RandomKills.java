@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Kills members with SIGKILL and starts them again. */
 final class RandomKills {
 
-    /** For so long, the first leader after the start of a cluster extends each lease when another member begins to serve. */
+    /** For so long, a cluster's first leader extends each lease when another member begins to serve. */
     private static final long STARTED_TOGETHER_MILLIS = 60_000;
 
     /** A member serves a moment before it is seen to be ready. */

@@ -50,7 +50,7 @@ final class Silence {
     /**
      * A silence that is over.
      *
-     * @param outage whether clients have to reconnect, for which they need a full period; otherwise it was a short stall
+     * @param outage whether clients have to reconnect, and need a full period; otherwise it was a short stall
      * @param paused for how much of it the process stood still
      */
     record Gap(boolean outage, Duration paused) {}
@@ -94,7 +94,7 @@ final class Silence {
         }
     }
 
-    /** Returns whether another member that was started together with this one has begun to serve since the last call. */
+    /** Returns whether a member that started together with this one has begun to serve since the last call. */
     boolean takeOtherServes() {
         return otherServes.getAndSet(false);
     }

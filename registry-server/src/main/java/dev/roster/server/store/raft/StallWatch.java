@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds members whose replication has stalled: they stay behind the leader's commit index without progress.
  *
- * <p>Each member judges itself, which decides its readiness. It cannot rely on appends alone for that, since they may be
- * what is missing, and a learner has no election timer that would make it forget a silent leader. So it also asks the
- * leader, and is stalled when that does not respond. The leader judges the others by their acknowledgements, and its
- * responses carry the result to every member.
+ * <p>Each member judges itself, which decides its readiness. It cannot rely on appends alone for that, since they may
+ * be what is missing, and a learner has no election timer that would make it forget a silent leader. So it also asks
+ * the leader, and is stalled when that does not respond. The leader judges the others by their acknowledgements, and
+ * its responses carry the result to every member.
  *
  * <p>{@link #look} is for one thread, the rest for any.
  */

@@ -96,7 +96,7 @@ final class VersionAgreement {
 
     /** Has all members agree on a version, as {@link dev.roster.server.store.Store#agreeOn} says. May be called by any thread. */
     CompletableFuture<Void> agreeOn(DataVersion version) {
-        // Any member may do this, and its list may be old: before the others are asked, and again when they have responded.
+        // This member's list may be old: one barrier before the others are asked, one after they have responded.
         return barrier.get().thenCompose(_ -> askAllAndRaise(version));
     }
 
