@@ -11,12 +11,15 @@ import io.atomix.protocols.raft.protocol.JoinRequest;
 import io.atomix.protocols.raft.protocol.LeaveRequest;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.ReconfigureRequest;
+import io.atomix.protocols.raft.roles.RaftRole;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,9 @@ final class Membership {
     private final RaftContext raft;
     private final Predicate<MemberId> reachable;
 
+    /** The leadership in which a change is under way. Atomix notes that only in a later task, when another may have begun. */
+    private @Nullable RaftRole changing;
+
     /**
      * Makes it.
      *
@@ -52,7 +58,7 @@ final class Membership {
         if (find(change.member()).isPresent()) {
             return refused(Reason.EXISTS, change.member() + " is a member already");
         }
-        return done(change, raft.getRaftRole().onJoin(JoinRequest.builder()
+        return make(change, leader -> leader.onJoin(JoinRequest.builder()
                 .withMember(new DefaultRaftMember(MemberId.from(change.member()), RaftMember.Type.PASSIVE,
                         Instant.now()))
                 .build()));
@@ -68,14 +74,16 @@ final class Membership {
             return refused(Reason.NOTHING_TO_DO, change.member() + " has a vote already");
         }
         RaftMemberContext learner = raft.getCluster().getMemberState(member.get().memberId());
-        long missing = raft.getCommitIndex() - (learner == null ? 0 : learner.getMatchIndex());
-        if (missing > MOST_MISSING) {
+        long has = learner == null ? 0 : learner.getMatchIndex();
+        long missing = raft.getCommitIndex() - has;
+        // A learner without any entry could not vote for the leader that it needs to get one.
+        if (missing > MOST_MISSING || (has == 0 && reachable.test(member.get().memberId()))) {
             return refused(Reason.NOT_CAUGHT_UP, change.member() + " still lacks " + missing + " entries of the log");
         }
         if (!reachable.test(member.get().memberId())) {
             return refused(Reason.MAJORITY_AT_RISK, change.member() + " does not answer");
         }
-        return done(change, raft.getRaftRole().onReconfigure(ReconfigureRequest.builder()
+        return make(change, leader -> leader.onReconfigure(ReconfigureRequest.builder()
                 .withIndex(raft.getCluster().getConfiguration().index())
                 .withTerm(raft.getCluster().getConfiguration().term())
                 .withMember(new DefaultRaftMember(member.get().memberId(), RaftMember.Type.ACTIVE, Instant.now()))
@@ -101,7 +109,7 @@ final class Membership {
                         + " only " + answering + " answer, which is no majority");
             }
         }
-        return done(change, raft.getRaftRole().onLeave(LeaveRequest.builder().withMember(member.get()).build()));
+        return make(change, leader -> leader.onLeave(LeaveRequest.builder().withMember(member.get()).build()));
     }
 
     /** Returns the other voters that answer, first the one that lacks least of the log; none unless this member leads. */
@@ -135,8 +143,22 @@ final class Membership {
         return CompletableFuture.failedFuture(new MembershipRefusedException(reason, message));
     }
 
-    private CompletableFuture<Void> done(MembershipChange change, CompletableFuture<? extends RaftResponse> answer) {
-        return answer.thenCompose(response -> {
+    private CompletableFuture<Void> make(MembershipChange change,
+            Function<RaftRole, CompletableFuture<? extends RaftResponse>> request) {
+        RaftRole leader = raft.getRaftRole();
+        if (leader.role() != RaftServer.Role.LEADER) {
+            // Atomix would forward the request to the new leader, past these checks.
+            return refused(Reason.LEADER_CHANGED, "the leader has changed; try again");
+        }
+        if (changing == leader) {
+            return refused(Reason.BUSY, "another change is under way; try again");
+        }
+        changing = leader;
+        return request.apply(leader).whenComplete((response, error) -> {
+            if (changing == leader) {
+                changing = null;
+            }
+        }).thenCompose(response -> {
             if (response.status() == RaftResponse.Status.OK) {
                 LOG.info("{} is committed; the members are {}", change, raft.getCluster().getMembers());
                 return CompletableFuture.completedFuture(null);
