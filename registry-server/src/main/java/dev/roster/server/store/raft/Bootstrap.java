@@ -49,8 +49,9 @@ final class Bootstrap {
      *
      * @param cluster the cluster that this member is of
      * @param role a founder of a new cluster, a voter that has lost its data, or a learner
+     * @param configuration index of a committed list that has this member, 0 if none is known
      */
-    record Outcome(UUID cluster, Role role) {
+    record Outcome(UUID cluster, Role role, long configuration) {
 
         enum Role {
             FOUNDER, VOTER, LEARNER
@@ -84,7 +85,7 @@ final class Bootstrap {
             return;
         }
         if (withoutData.size() == others.size()) {
-            outcome.complete(new Outcome(newCluster(), Outcome.Role.FOUNDER));
+            outcome.complete(new Outcome(newCluster(), Outcome.Role.FOUNDER, 0));
             return;
         }
         rounds++;
@@ -134,8 +135,8 @@ final class Bootstrap {
             withoutData.put(other, status);
         } else if (cluster != null) {
             switch (status.asker()) {
-                case VOTER -> outcome.complete(new Outcome(cluster, Outcome.Role.VOTER));
-                case LEARNER -> outcome.complete(new Outcome(cluster, Outcome.Role.LEARNER));
+                case VOTER -> outcome.complete(new Outcome(cluster, Outcome.Role.VOTER, status.configuration()));
+                case LEARNER -> outcome.complete(new Outcome(cluster, Outcome.Role.LEARNER, status.configuration()));
                 case UNKNOWN -> {
                     isStranger = true;
                     stranger.accept(cluster, other);

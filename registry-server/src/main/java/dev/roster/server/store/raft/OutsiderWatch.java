@@ -66,16 +66,21 @@ final class OutsiderWatch {
         if (stopped) {
             return;
         }
-        long now = nanoTime.getAsLong();
-        if (hasLeader.getAsBoolean()) {
-            leaderSeen = now;
-        }
-        boolean alone = now - leaderSeen > PATIENCE.toNanos();
+        boolean alone = hasNoLeader();
         for (MemberId other : others.get()) {
             if (alone || !same.contains(other)) {
                 var _ = inquiry.ask(other).thenAccept(status -> heard(other, status));
             }
         }
+    }
+
+    /** Tells whether this member has been without a leader for longer than elections take; to be called about once a second. */
+    boolean hasNoLeader() {
+        long now = nanoTime.getAsLong();
+        if (hasLeader.getAsBoolean()) {
+            leaderSeen = now;
+        }
+        return now - leaderSeen > PATIENCE.toNanos();
     }
 
     private void heard(MemberId other, PeerStatus status) {

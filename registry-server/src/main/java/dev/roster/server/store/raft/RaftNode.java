@@ -82,6 +82,7 @@ final class RaftNode implements AutoCloseable {
     private final SnapshotTaker snapshots;
     private final ExecutorService snapshotWriter;
     private final ScheduledExecutorService timer;
+    private volatile Bootstrap.@Nullable Outcome admitted;
 
     private RaftNode(MemberTransport transport, ClusterScope scope, DurableRaftContext raft, RaftClient client,
             List<MemberId> members, ClusterIdentity identity, CapturedImage captured, LogMetrics metrics,
@@ -211,6 +212,7 @@ final class RaftNode implements AutoCloseable {
             raft.abstention().begin();
         }
         LOG.info("This member is a {} of cluster {}", outcome.role().name().toLowerCase(Locale.ROOT), cluster);
+        admitted = outcome;
         scope.enter(cluster);
         return client.connect().thenCompose(connected -> outcome.role() == Bootstrap.Outcome.Role.LEARNER
                 ? server.listen(members)
@@ -235,13 +237,16 @@ final class RaftNode implements AutoCloseable {
 
     private long configurationIndex() {
         Configuration list = raft.getCluster().getConfiguration();
-        return list == null ? 0 : list.index();
+        Bootstrap.Outcome outcome = admitted;
+        return Math.max(list == null ? 0 : list.index(), outcome == null ? 0 : outcome.configuration());
     }
 
     private void lookForOutsiders() {
         try {
-            // One that joins may have been told by a removed member, whose list is old, that it is a voter without its data.
-            if ((raft.hasData() || (admission.isWanted() && abstains())) && identity.cluster() != null) {
+            // A member without data may have been removed before it got any, or been admitted by an outdated member. Until
+            // the leader has sent it the list, it cannot tell an outdated member's word from a removal.
+            boolean waitsInVain = admitted != null && outsiders.hasNoLeader();
+            if ((raft.hasData() || waitsInVain || (admission.isWanted() && abstains())) && identity.cluster() != null) {
                 outsiders.tick();
             }
         } catch (RuntimeException e) {
