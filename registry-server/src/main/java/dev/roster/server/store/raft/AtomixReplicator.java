@@ -183,11 +183,11 @@ public final class AtomixReplicator implements Replicator {
                 config.version().knows());
         AtomixReplicator replicator = new AtomixReplicator(config, directory, machine, holdBack,
                 maxStateBytes, disk.apply(directory.raft()), network, meters, fatal);
-        replicator.begin();
+        replicator.begin(fatal);
         return replicator;
     }
 
-    private void begin() {
+    private void begin(FatalHandler fatal) {
         node.onRoleChange(this::onRole);
         node.onLeaderChange(proposer::leaderChanged);
         readIndex.open();
@@ -197,8 +197,8 @@ public final class AtomixReplicator implements Replicator {
         versions.open();
         stallRelay.open(stalls::report);
         var _ = node.join().whenComplete((joined, error) -> {
-            if (error != null) {
-                LOG.error("This member could not take part in the cluster", error);
+            if (error != null && !closing) {
+                fatal.fatal("This member could not take part in the cluster: " + error.getMessage(), error);
             }
         });
         proposer.connect();
