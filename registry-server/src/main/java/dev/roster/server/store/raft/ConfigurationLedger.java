@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -85,16 +87,47 @@ final class ConfigurationLedger {
         }
     }
 
-    /** Notes a list. Durable when it returns. */
+    /** Returns the last list before an index. */
+    Optional<Configuration> before(long index) {
+        return lists.reversed().stream().filter(list -> list.index() < index).findFirst();
+    }
+
+    /** Notes a list of the log, unless one with its index is known. Durable when it returns. */
     void record(long index, long term, long time, Collection<RaftMember> members) {
-        if (index == 0 || (!lists.isEmpty() && lists.getLast().index() >= index)) {
+        if (index > 0 && lists.stream().noneMatch(list -> list.index() == index)) {
+            insert(new Configuration(index, term, time, copy(members)));
+        }
+    }
+
+    /** Notes a list that a leader has sent, with the term of that leader, in place of any with its index. Durable likewise. */
+    void confirm(Configuration sent) {
+        Configuration latest = lists.isEmpty() ? sent : lists.getLast();
+        // The list of the beginning needs no file as long as all members agree on it, and it is never cut off.
+        if (sent.index() == 0 && (latest.index() > 0 || isSame(latest, sent))) {
             return;
         }
-        lists.add(new Configuration(index, term, time, copy(members)));
+        if (lists.stream().noneMatch(list -> isSame(list, sent) && list.term() == sent.term())) {
+            lists.removeIf(list -> list.index() == sent.index());
+            insert(new Configuration(sent.index(), sent.term(), sent.time(), copy(sent.members())));
+        }
+    }
+
+    private void insert(Configuration list) {
+        lists.add(list);
+        lists.sort(Comparator.comparingLong(Configuration::index));
         if (lists.size() > KEPT) {
             lists.removeFirst();
         }
         write();
+    }
+
+    /** Tells whether two lists have the same index and members. */
+    static boolean isSame(Configuration one, Configuration other) {
+        return one.index() == other.index() && typesOf(one).equals(typesOf(other));
+    }
+
+    private static Map<MemberId, RaftMember.Type> typesOf(Configuration list) {
+        return list.members().stream().collect(Collectors.toMap(RaftMember::memberId, RaftMember::getType));
     }
 
     /** Forgets the lists whose entries were cut off the log; returns whether there were any. */

@@ -1,16 +1,15 @@
 package dev.roster.server.store.raft;
 
 import dev.roster.server.store.raft.RaftNode.PersistentState;
+import dev.roster.server.store.raft.SyncedSnapshotStore.Boundary;
 import io.atomix.cluster.ClusterMembershipService;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.PrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
-import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
-import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.session.RaftSessionRegistry;
 import io.atomix.protocols.raft.storage.RaftStorage;
@@ -26,7 +25,6 @@ import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guards these defects of Atomix 3.1.12: {@code withFlushOnCommit} never reaches the journal, so the commit index is
  * raised here only after the log is synced (on a leader this precedes every acknowledgement, because commands are completed
- * by the commit index); followers answer appends before they are synced, for which {@link GuardedProtocol} calls
+ * by the commit index); followers answer appends before they are synced, for which {@link FollowerGuard} calls
  * {@link #syncLog}; the vote of a term is forgotten when a leader is found, for which the {@link VoteLedger} remembers; for
  * what it forgets when it cuts the log there is the {@link GuardedLogWriter}, for the end of the log the
  * {@link HighWaterMark}, for snapshots the {@link SyncedSnapshotStore}, for the order of commands {@link SequencedSessions}.
@@ -47,12 +45,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
-    private static final Field CONFIGURATION = configurationField();
-
     private final VoteLedger votes;
     private final Abstention abstention;
     private final HighWaterMark mark;
-    private final ConfigurationLedger configurations;
+    private final ActiveConfiguration configuration;
     private final LogMetrics metrics;
     private final FatalHandler fatal;
     private final SequencedSessions sequencedSessions;
@@ -63,6 +59,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     private final AtomicLong leaderCommitIndex = new AtomicLong();
     private final AtomicLong snapshotPieces = new AtomicLong();
     private long lastSegment;
+    private boolean becomingLearner;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
     private @Nullable RaftLogReader reader;
@@ -71,17 +68,17 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     DurableRaftContext(String name, MemberId member, ClusterMembershipService membership, RaftServerProtocol protocol,
             RaftStorage storage, PrimitiveTypeRegistry types, ThreadContextFactory threads,
             PersistentState state, LogMetrics metrics, FatalHandler fatal) {
-        super(name, member, membership, protocol, storage, types, threads, true);
+        super(name, member, new MembershipWithoutEvents(membership), protocol, storage, types, threads, true);
         this.votes = state.votes();
         this.abstention = state.abstention();
         this.mark = state.mark();
-        this.configurations = state.configurations();
+        this.configuration = new ActiveConfiguration(this, state.configurations());
         this.metrics = metrics;
         this.fatal = fatal;
         this.sequencedSessions = new SequencedSessions(this, threads);
-        if (votes.term() > getTerm()) {
-            setTerm(votes.term());
-        }
+        // Atomix's file with the term has no checksum, and reads as term 0 when it is gone.
+        Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
+        setTerm(Math.max(votes.term(), last == null ? 0 : last.entry().term()));
     }
 
     @Override
@@ -151,14 +148,44 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     }
 
     /**
-     * Begins the log anew behind the snapshot if it ends before: all of it is in the snapshot, and what came next would be taken
-     * for that, too. To be called before this member takes part.
+     * Discards the log unless it has the last entry of the snapshot, or begins right after it (Raft §7). Such a log may have
+     * entries that were never committed, which this member would replicate as a leader.
      */
     void beginLogBehindSnapshot() {
-        long covered = snapshots().boundary().index();
-        if (memberLog().lastIndex() < covered) {
-            getLogWriter().reset(covered + 1);
+        Boundary snapshot = snapshots().boundary();
+        long first = memberLog().firstIndex();
+        if (snapshot.index() < first) {
+            return;
         }
+        if (snapshot.index() <= memberLog().lastIndex()) {
+            getLogReader().reset(snapshot.index());
+            if (getLogReader().next().entry().term() == snapshot.term()) {
+                return;
+            }
+        }
+        getLogWriter().truncate(Math.max(getCommitIndex(), first - 1));
+        getLogWriter().reset(snapshot.index() + 1);
+    }
+
+    /** Only a follower's election timer asks, and stops for good unless this is 0 or the member has caught up. */
+    @Override
+    public long getFirstCommitIndex() {
+        return 0;
+    }
+
+    /** A member that becomes a learner keeps its log. Atomix cuts it at the commit index, which is 0 after a start. */
+    @Override
+    public void transition(RaftServer.Role role) {
+        becomingLearner = role == RaftServer.Role.PASSIVE;
+        try {
+            super.transition(role);
+        } finally {
+            becomingLearner = false;
+        }
+    }
+
+    ActiveConfiguration configuration() {
+        return configuration;
     }
 
     Abstention abstention() {
@@ -298,46 +325,10 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         }
     }
 
-    /** Notes a list of members that a leader has told. Durable when it returns. */
-    void recordMembers(ConfigureRequest request) {
-        // A leader's list is the last one in its log: what an earlier leader told of later entries is not there.
-        long unbacked = Math.max(request.index(), getLogWriter().getLastIndex()) + 1;
-        remember(() -> {
-            boolean takenBack = configurations.outdatedFrom(unbacked, request.term());
-            record(new Configuration(request.index(), request.term(), request.timestamp(), request.members()));
-            if (takenBack) {
-                goBackToTheMembersBefore();
-            }
-        });
-    }
-
-    private void record(Configuration list) {
-        Configuration present = getCluster().getConfiguration();
-        if (present != null && present.index() < list.index()) {
-            configurations.beginWith(present);
-        }
-        configurations.record(list.index(), list.term(), list.time(), list.members());
-    }
-
-    /** Atomix takes newer lists only. */
-    private void goBackToTheMembersBefore() {
-        Configuration before = configurations.latest().orElseGet(getMetaStore()::loadConfiguration);
-        try {
-            CONFIGURATION.set(getCluster(), null);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
-        }
-        getCluster().configure(before);
-    }
-
-    private static Field configurationField() {
-        try {
-            Field field = RaftClusterContext.class.getDeclaredField("configuration");
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("this is not Atomix 3.1.12", e);
-        }
+    /** Moves on to a later term, as a follower if this member leads or campaigns. */
+    void adoptTerm(long term) {
+        giveWay(term);
+        setTerm(term);
     }
 
     /**
@@ -360,6 +351,11 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         }
 
         @Override
+        public boolean mayBeCut() {
+            return !becomingLearner;
+        }
+
+        @Override
         public void beforeCut(long index) {
             if (dropsCommitted(index, snapshots().boundary().index(), getCommitIndex())) {
                 IllegalStateException e = new IllegalStateException(
@@ -379,9 +375,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         @Override
         public void afterCut(long index) {
             memberLog().cutAfter(index);
-            if (configurations.cutAfter(index)) {
-                goBackToTheMembersBefore();
-            }
+            configuration.cutAfter(index);
             String name = getStorage().prefix();
             SegmentFile.holding(getStorage().directory().toPath(), name, index + 1)
                     .ifPresent(file -> SegmentFile.read(file).eraseAfter(index));
@@ -396,15 +390,9 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
         @Override
         public void appended(Indexed<RaftLogEntry> entry) {
-            boolean takenBack = configurations.outdatedFrom(entry.index(), entry.entry().term());
-            takenBack |= configurations.contradictedBy(entry);
-            if (takenBack) {
-                goBackToTheMembersBefore();
-            }
-            if (entry.entry() instanceof ConfigurationEntry list) {
-                record(new Configuration(entry.index(), list.term(), list.timestamp(), list.members()));
-                configurations.latest().ifPresent(this::apply);
-            } else {
+            configuration.appended(entry);
+            // Atomix changes the members in a leader's list in place, so that entry is read from the file.
+            if (!(entry.entry() instanceof ConfigurationEntry)) {
                 memberLog().tail().add(entry);
             }
             if (getRole() == RaftServer.Role.LEADER && entry.entry() instanceof CommandEntry) {
@@ -413,13 +401,6 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
             if (getRole() == RaftServer.Role.LEADER && !getCluster().getRemoteMemberStates().isEmpty()) {
                 // Once it is on its way to the others: they and this member sync it at the same time.
                 getThreadContext().execute(DurableRaftContext.this::syncLog);
-            }
-        }
-
-        /** A leader does so itself; a follower was told by the leader before, unless it has gone back in between. */
-        private void apply(Configuration list) {
-            if (getRole() != RaftServer.Role.LEADER) {
-                getThreadContext().execute(() -> getCluster().configure(list));
             }
         }
 
@@ -448,6 +429,11 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         });
     }
 
+    /** Votes in the present term, also for a member that is not on the list, which Atomix would refuse. Durable. */
+    void recordVote(MemberId candidate) {
+        remember(() -> votes.record(getTerm(), candidate.id()));
+    }
+
     @Override
     public void setTerm(long term) {
         remember(() -> super.setTerm(term));
@@ -459,7 +445,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     }
 
     /** Writes what must not be forgotten. Atomix logs that it could not, and goes on without its timers. */
-    private void remember(Runnable write) {
+    void remember(Runnable write) {
         try {
             write.run();
         } catch (RuntimeException e) {

@@ -59,7 +59,7 @@ final class GuardedLogWriter extends RaftLogWriter {
 
     @Override
     public void truncate(long index) {
-        if (index >= writer.getLastIndex()) {
+        if (index >= writer.getLastIndex() || !log.mayBeCut()) {
             return;
         }
         log.beforeCut(index);
@@ -146,6 +146,11 @@ final class GuardedLogWriter extends RaftLogWriter {
 
         /** Returns the index of the first entry that the log has room for. */
         long firstIndex();
+
+        /** Tells whether a request to cut the log is obeyed now. */
+        default boolean mayBeCut() {
+            return true;
+        }
 
         /**
          * Called before entries are cut off.

@@ -96,7 +96,6 @@ class MembershipTest {
         group.enlarge("m4");
         members.put("m4", group.startJoining("m4"));
         await("it has a vote").atMost(LONG).until(() -> voters("m1").contains("m4"));
-        put("m4", "so that it has data");
         stop("m4");
         change("m1", new Remove("m4"));
 

@@ -1,0 +1,131 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.cluster.MemberId;
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
+import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.system.Configuration;
+import io.atomix.storage.journal.Indexed;
+import java.lang.reflect.Field;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the list of members that Atomix uses equal to the latest one in the {@link ConfigurationLedger}: the last list in this
+ * member's log, or a later one that the leader has sent. Atomix 3.1.12 never returns to an earlier list.
+ *
+ * <p>Used by the Raft thread only.
+ */
+final class ActiveConfiguration {
+
+    private static final Field CONFIGURATION = configurationField();
+
+    private final DurableRaftContext raft;
+    private final ConfigurationLedger ledger;
+
+    ActiveConfiguration(DurableRaftContext raft, ConfigurationLedger ledger) {
+        this.raft = raft;
+        this.ledger = ledger;
+    }
+
+    /** Returns what a member is in a list, or null if it is not in it. */
+    static RaftMember.@Nullable Type typeOf(MemberId member, Iterable<RaftMember> list) {
+        for (RaftMember listed : list) {
+            if (listed.memberId().equals(member)) {
+                return listed.getType();
+            }
+        }
+        return null;
+    }
+
+    /** Tells whether a member votes by the list in use. */
+    boolean isVoter(MemberId member) {
+        Configuration list = raft.getCluster().getConfiguration();
+        return list != null && typeOf(member, list.members()) == RaftMember.Type.ACTIVE;
+    }
+
+    /**
+     * Returns the list that a leader sends to a member apart from the log. That is the last committed one: the member cannot
+     * find out that an uncommitted list was dropped unless it has the entry, nor which list it would have to return to. Only a
+     * learner that is being added gets the uncommitted list, which has the same voters.
+     */
+    Configuration listFor(MemberId member) {
+        Configuration list = raft.getCluster().getConfiguration();
+        if (list.index() <= Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index())) {
+            return list;
+        }
+        // A list is appended only after the one before it is committed.
+        return ledger.before(list.index()).filter(before -> typeOf(member, before.members()) != null).orElse(list);
+    }
+
+    /** Notes a list that the leader has sent. Durable when it returns. */
+    void received(ConfigureRequest request) {
+        // Later lists that are not in this member's log come from earlier leaders. If they hold, they will arrive again.
+        ledger.outdatedFrom(Math.max(request.index(), raft.getLogWriter().getLastIndex()) + 1, request.term());
+        keepInitialList();
+        ledger.confirm(new Configuration(request.index(), request.term(), request.timestamp(), request.members()));
+        useLatest();
+    }
+
+    /** Notes an entry that was appended to the log. */
+    void appended(Indexed<RaftLogEntry> entry) {
+        boolean rolledBack = ledger.outdatedFrom(entry.index(), entry.entry().term());
+        rolledBack |= ledger.contradictedBy(entry);
+        if (rolledBack) {
+            useLatest();
+        }
+        if (entry.entry() instanceof ConfigurationEntry list) {
+            keepInitialList();
+            ledger.record(entry.index(), list.term(), list.timestamp(), list.members());
+            // Not within the append, since the role may change. A leader sets its list in the next task, even if it has
+            // been deposed and the entry cut off by then: this comes after that.
+            Runnable use = this::useLatest;
+            raft.getThreadContext().execute(
+                    raft.getRole() == RaftServer.Role.LEADER ? () -> raft.getThreadContext().execute(use) : use);
+        }
+    }
+
+    /** Drops the lists whose entries were cut off, but not one that the present leader has sent. */
+    void cutAfter(long index) {
+        if (ledger.outdatedFrom(index + 1, raft.getTerm())) {
+            useLatest();
+        }
+    }
+
+    private void keepInitialList() {
+        Configuration present = raft.getCluster().getConfiguration();
+        if (present != null) {
+            ledger.beginWith(present);
+        }
+    }
+
+    private void useLatest() {
+        Configuration present = raft.getCluster().getConfiguration();
+        Configuration latest = ledger.latest().orElseGet(raft.getMetaStore()::loadConfiguration);
+        if (latest == null || (present != null && ConfigurationLedger.isSame(present, latest))) {
+            return;
+        }
+        if (present != null && present.index() >= latest.index()) {
+            try {
+                CONFIGURATION.set(raft.getCluster(), null);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("made accessible below", e);
+            }
+            // Atomix loads its file again in each term, and would find the dropped list there.
+            raft.getMetaStore().storeConfiguration(latest);
+        }
+        raft.getCluster().configure(latest);
+    }
+
+    private static Field configurationField() {
+        try {
+            Field field = RaftClusterContext.class.getDeclaredField("configuration");
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("this is not Atomix 3.1.12", e);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
+import io.atomix.protocols.raft.protocol.InstallRequest;
+import io.atomix.protocols.raft.protocol.InstallResponse;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers a leader's requests, with what Atomix 3.1.12 leaves out.
+ *
+ * <ul>
+ * <li>Entries and the list of members are acknowledged only when they are synced (Raft §5.3).
+ * <li>Entries are taken only where they join the log; see {@link AppendAdmission}.
+ * <li>What a member has that has lost its data does not count; see {@link Abstention}.
+ * <li>A leader or candidate steps down before it handles a request of a later term (Raft §5.1). Atomix adopts the term and goes
+ * on leading in it. A request of an earlier term changes nothing; Atomix takes its list, and resets the election timer.
+ * <li>A snapshot is put together from the pieces of one leader, and replaces a log that does not lead up to it (Raft §7).
+ * </ul>
+ *
+ * <p>Used by the Raft thread only. It calls the role in the task in which it checks, so that nothing changes in between.
+ */
+final class FollowerGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FollowerGuard.class);
+
+    private final DurableRaftContext raft;
+
+    /** The term of the last piece of a snapshot that was stored, 0 if storing it failed. */
+    private long termOfPieces;
+
+    FollowerGuard(DurableRaftContext raft) {
+        this.raft = raft;
+    }
+
+    CompletableFuture<AppendResponse> onAppend(AppendRequest request) {
+        if (raft.isEnding()) {
+            // As silent as a member that has ended: the leader learns the rest by the end of the connection.
+            return new CompletableFuture<>();
+        }
+        if (request.term() < raft.getTerm()) {
+            return rejected();
+        }
+        raft.adoptTerm(request.term());
+        raft.noteLeaderCommitIndex(request.commitIndex());
+        return switch (AppendAdmission.of(request.prevLogIndex(), request.prevLogTerm(), raft.memberLog().firstIndex(),
+                Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index()))) {
+            case AS_IT_IS -> append(request);
+            case WITHOUT_PREVIOUS_TERM -> append(AppendRequest.builder().withTerm(request.term())
+                    .withLeader(request.leader()).withPrevLogIndex(request.prevLogIndex()).withPrevLogTerm(0)
+                    .withEntries(request.entries()).withCommitIndex(request.commitIndex()).build());
+            case REFUSED -> {
+                LOG.debug("Rejected entries after {} of term {}, which don't join this log", request.prevLogIndex(),
+                        request.prevLogTerm());
+                yield rejected();
+            }
+        };
+    }
+
+    private CompletableFuture<AppendResponse> rejected() {
+        return CompletableFuture.completedFuture(response(raft.getTerm(), false, raft.getLogWriter().getLastIndex()));
+    }
+
+    /** Syncs in a task of its own, so that appends that are waiting share the sync. */
+    private CompletableFuture<AppendResponse> append(AppendRequest request) {
+        return raft.getRaftRole().onAppend(request).thenApplyAsync(response -> {
+            if (!response.succeeded()) {
+                return response;
+            }
+            raft.syncLog();
+            raft.regainVote(request);
+            // The leader sends on, but has nothing to count.
+            return raft.abstention().isOn() ? response(response.term(), true, 0) : response;
+        }, raft.getThreadContext());
+    }
+
+    private static AppendResponse response(long term, boolean succeeded, long lastLogIndex) {
+        return AppendResponse.builder().withStatus(RaftResponse.Status.OK).withTerm(term).withSucceeded(succeeded)
+                .withLastLogIndex(lastLogIndex).build();
+    }
+
+    CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request) {
+        if (request.term() < raft.getTerm() || raft.getCluster().getConfiguration() == null) {
+            return CompletableFuture.completedFuture(ConfigureResponse.builder().withStatus(RaftResponse.Status.ERROR)
+                    .withError(RaftError.Type.ILLEGAL_MEMBER_STATE).build());
+        }
+        raft.adoptTerm(request.term());
+        raft.remember(() -> {
+            if (hasLostItsDataAsAVoter(request)) {
+                raft.abstention().begin();
+            }
+            raft.configuration().received(request);
+        });
+        return raft.getRaftRole().onConfigure(request);
+    }
+
+    /** A learner is promoted only when it has entries. One that has none was told by an outdated member that it is a learner. */
+    private boolean hasLostItsDataAsAVoter(ConfigureRequest request) {
+        return !raft.hasData() && !raft.configuration().isVoter(raft.localMemberId())
+                && ActiveConfiguration.typeOf(raft.localMemberId(), request.members()) == RaftMember.Type.ACTIVE;
+    }
+
+    CompletableFuture<InstallResponse> onInstall(InstallRequest request) {
+        if (request.term() < raft.getTerm()) {
+            return CompletableFuture.completedFuture(InstallResponse.builder().withStatus(RaftResponse.Status.ERROR)
+                    .withError(RaftError.Type.ILLEGAL_MEMBER_STATE).build());
+        }
+        raft.adoptTerm(request.term());
+        raft.noteSnapshotPiece();
+        if (request.term() != termOfPieces) {
+            dropPieces(request);
+        }
+        termOfPieces = 0;
+        CompletableFuture<InstallResponse> response = raft.getRaftRole().onInstall(request);
+        termOfPieces = request.term();
+        if (request.complete()) {
+            raft.beginLogBehindSnapshot();
+        }
+        return response;
+    }
+
+    /** Atomix drops them when it gets a piece of another snapshot, and rejects that piece unless it is the first. */
+    private void dropPieces(InstallRequest request) {
+        var _ = raft.getRaftRole().onInstall(InstallRequest.builder().withTerm(request.term())
+                .withLeader(request.leader()).withIndex(Long.MAX_VALUE).withTimestamp(request.snapshotTimestamp())
+                .withVersion(1).withOffset(1).withData(new byte[0]).build());
+    }
+}
