@@ -1,0 +1,143 @@
+package dev.roster.server.store.raft;
+
+import static dev.roster.server.store.raft.SimulatedCluster.FOUNDERS;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
+import dev.roster.server.store.raft.simulation.Simulated;
+import io.atomix.protocols.raft.RaftServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** There is an election when one is needed, and none otherwise. */
+@Simulated
+class ElectionFaultsTest {
+
+    private static final long SEED = 1;
+
+    @Test
+    void aFollowerThatHasNotCaughtUpNoticesThatTheLeaderIsGone(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String behind = cluster.followers().get(0);
+            cluster.kill(behind);
+            for (int i = 0; i < 30; i++) {
+                cluster.put(leader, "key" + i, "x".repeat(5_000));
+            }
+            cluster.start(behind);
+            DurableRaftContext raft = cluster.member(behind).raft();
+            cluster.await("the first entries", () -> raft.getCommitIndex() > 0);
+
+            cluster.network.partition(List.of(behind));
+
+            cluster.await("no leader", ofSeconds(3), () -> raft.knownLeader() == null);
+            assertThat(raft.hasCaughtUp()).isFalse();
+        });
+    }
+
+    @Test
+    void aFollowerThatHearsTheLeaderDoesNotPollWhateverTheFailureDetectorSays(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            AtomicInteger polls = new AtomicInteger();
+            cluster.network.lose(message -> message.is("poll") && polls.incrementAndGet() < 0);
+
+            // The leader still knows the follower by the responses of the third member.
+            String follower = cluster.followers().get(0);
+            cluster.network.lose(
+                    message -> message.is("membership") && message.concerns(leader) && message.concerns(follower));
+            cluster.loop.run(ofSeconds(90));
+
+            assertThat(polls).hasValue(0);
+        });
+    }
+
+    @Test
+    void aLeaderStepsDownOnlyWhenItsSuccessorHasTheWholeLog(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String successor = cluster.followers().get(0);
+            cluster.loop.run(ofSeconds(1));
+            cluster.network.delay(message -> message.to().equals(successor) && message.is("append")
+                    ? ofMillis(100)
+                    : Duration.ZERO);
+            cluster.put(leader, "key", "not yet at the successor");
+
+            CompletableFuture<Void> transfer = cluster.ask(new TransferLeadership(successor));
+
+            cluster.await("the successor to lead", ofMillis(900), () -> cluster.member(successor).raft().isLeader());
+            assertThat(cluster.succeeds(transfer)).isTrue();
+        });
+    }
+
+    @Test
+    void aLeaderStaysAndTakesWritesIfItsSuccessorDoesNotCatchUp(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String successor = cluster.followers().get(0);
+            long term = cluster.member(leader).raft().getTerm();
+            cluster.network
+                    .lose(message -> message.concerns(successor) && (message.is("append") || message.is("poll")));
+            cluster.put(leader, "key", "never at the successor");
+
+            CompletableFuture<Void> transfer = cluster.ask(new TransferLeadership(successor));
+            cluster.loop.run(ofMillis(100));
+
+            assertThat(cluster.succeeds(cluster.propose(leader, "key", "meanwhile"))).isTrue();
+            assertThat(cluster.succeeds(transfer)).isFalse();
+            assertThat(cluster.member(cluster.leader()).raft().getTerm()).isEqualTo(term);
+        });
+    }
+
+    @Test
+    void aCandidateThatIsCutOffStopsRaisingItsTerm(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String candidate = cluster.followers().get(0);
+            DurableRaftContext raft = cluster.member(candidate).raft();
+            long term = raft.getTerm();
+            cluster.network.partition(List.of(candidate));
+
+            raft.getThreadContext().execute(() -> raft.transition(RaftServer.Role.CANDIDATE));
+            cluster.loop.run(ofSeconds(15));
+
+            assertThat(raft.getTerm()).isEqualTo(term + 3);
+            assertThat(raft.getRole()).isEqualTo(RaftServer.Role.FOLLOWER);
+        });
+    }
+
+    @Test
+    void theTermDoesNotFallBehindTheLogWhenItsFileIsLost(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String absent = cluster.followers().get(0);
+            String successor = cluster.followers().get(1);
+            cluster.network.lose(message -> message.concerns(absent) && message.is("vote"));
+            cluster.change(new TransferLeadership(successor));
+            cluster.put(absent, "key", "in a term in which it has not voted");
+            long term = cluster.member(absent).raft().getTerm();
+            FOUNDERS.forEach(cluster::kill);
+            delete(cluster.raftDirectory(absent).resolve("roster.meta"));
+
+            cluster.start(absent);
+
+            assertThat(cluster.member(absent).raft().getTerm()).isEqualTo(term);
+        });
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.delete(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package dev.roster.server.store.raft;
+
+import static dev.roster.server.store.raft.SimulatedCluster.FOUNDERS;
+import static dev.roster.server.store.raft.SimulatedCluster.NAMES;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.store.raft.MembershipChange.AddLearner;
+import dev.roster.server.store.raft.MembershipChange.Promote;
+import dev.roster.server.store.raft.MembershipChange.Remove;
+import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
+import dev.roster.server.store.raft.simulation.Simulated;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes of membership that meet each other, restarts and partitions. */
+@Simulated
+class MembershipFaultsTest {
+
+    private static final long SEED = 1;
+
+    @Test
+    void twoPromotionsAtOnceDoNotSplitTheCluster(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            cluster.addLearner("m5");
+            String leader = cluster.leader();
+            List<String> followers = cluster.followers();
+            cluster.network.partition(followers);
+
+            cluster.ask(new Promote("m4"));
+            CompletableFuture<Void> second = cluster.ask(new Promote("m5"));
+
+            cluster.put(followers.get(0), "lock", "followers");
+            assertThat(cluster.succeeds(cluster.propose(leader, "lock", "old leader"))).isFalse();
+            assertThat(cluster.succeeds(second)).isFalse();
+            cluster.network.heal();
+            cluster.await("one value",
+                    () -> NAMES.stream().allMatch(at -> "followers".equals(cluster.get(at, "lock"))));
+        });
+    }
+
+    @Test
+    void theSecondOfTwoRemovalsAtOnceIsRejected(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.loop.run(ofSeconds(2));
+            List<String> followers = cluster.followers();
+
+            CompletableFuture<Void> first = cluster.ask(new Remove(followers.get(0)));
+            CompletableFuture<Void> second = cluster.ask(new Remove(followers.get(1)));
+
+            assertThat(cluster.succeeds(first)).isTrue();
+            assertThat(cluster.succeeds(second)).isFalse();
+            assertThat(second.exceptionNow()).isInstanceOfSatisfying(MembershipRefusedException.class,
+                    refusal -> assertThat(refusal.reason()).isEqualTo(MembershipRefusedException.Reason.BUSY));
+            assertThat(cluster.invariants.members()).containsExactlyInAnyOrder(cluster.leader(), followers.get(1));
+        });
+    }
+
+    @Test
+    void aLearnerKeepsItsLogOverARestartAndFindsOutThatItWasRemoved(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            long last = cluster.member("m4").raft().memberLog().lastIndex();
+            cluster.stop("m4");
+            cluster.change(new Remove("m4"));
+
+            for (int start = 0; start < 2; start++) {
+                cluster.startJoining("m4");
+                cluster.loop.run(ofMillis(500));
+                assertThat(cluster.member("m4").raft().memberLog().lastIndex()).isGreaterThanOrEqualTo(last);
+                cluster.await("m4 to stop", () -> cluster.hasStoppedAsRemoved("m4"));
+            }
+
+            assertThat(cluster.invariants.members()).isEqualTo(FOUNDERS);
+        });
+    }
+
+    @Test
+    void aLearnerThatIsRemovedBeforeItHasAnEntryStops(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.network
+                    .lose(message -> message.concerns("m4") && (message.is("append") || message.is("configure")));
+            cluster.change(new AddLearner("m4"));
+            cluster.start("m4");
+            cluster.loop.run(ofSeconds(10));
+            assertThat(cluster.isRunning("m4")).isTrue();
+
+            cluster.change(new Remove("m4"));
+
+            cluster.await("m4 to stop", () -> cluster.hasStoppedAsRemoved("m4"));
+        });
+    }
+
+    @Test
+    void aListThatIsRolledBackAfterARestartStaysRolledBack(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            String leader = cluster.leader();
+            List<String> followers = cluster.followers();
+            cluster.network.partition(List.of(leader));
+            cluster.ask(new AddLearner("m5"));
+            cluster.loop.run(ofMillis(100));
+            cluster.kill(leader);
+            cluster.put(followers.get(0), "key", "without the old leader");
+
+            cluster.start(leader);
+            cluster.network.heal();
+            cluster.put(leader, "key", "with it");
+            String next = followers.get(followers.get(0).equals(cluster.leader()) ? 1 : 0);
+            cluster.change(new TransferLeadership(next));
+            cluster.put(leader, "key", "in another term");
+
+            assertThat(cluster.member(leader).replicator().members()).extracting(MemberStatus::id)
+                    .containsExactly("m1", "m2", "m3", "m4");
+        });
+    }
+
+    @Test
+    void aLearnerThatHasMissedItsPromotionVotes(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            String leader = cluster.leader();
+            String follower = cluster.followers().get(0);
+            cluster.network.partition(List.of("m4"));
+            assertThat(cluster.succeeds(cluster.ask(new Promote("m4")))).isTrue();
+
+            cluster.kill(leader);
+            cluster.network.heal();
+
+            cluster.put(follower, "key", "three of four run");
+        });
+    }
+
+    @Test
+    void aMemberThatHasMissedTheGrowthToFiveVotesForANewMember(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String absent = cluster.followers().get(0);
+            cluster.kill(absent);
+            cluster.startJoining("m4");
+            cluster.startJoining("m5");
+            cluster.await("five voters", () -> cluster.invariants.voters().size() == 5);
+            cluster.loop.run(ofSeconds(1));
+
+            FOUNDERS.stream().filter(cluster::isRunning).forEach(cluster::kill);
+            cluster.start(absent);
+
+            cluster.put(absent, "key", "three of five run");
+        });
+    }
+
+    /** The member gets a snapshot in place of one change, while the next one is not committed, and never will be. */
+    @Test
+    void aMemberThatGetsASnapshotLearnsTheCommittedList(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String absent = cluster.followers().get(0);
+            String other = cluster.followers().get(1);
+            cluster.kill(absent);
+            cluster.addLearner("m4");
+            cluster.compactLeadersLog();
+            cluster.network.lose(message -> message.concerns(other) || message.concerns("m4")
+                    || (message.concerns(absent) && message.is("append")
+                            && cluster.member(absent) != null
+                            && cluster.member(absent).raft().snapshots().boundary().index() > 0));
+            cluster.start(absent);
+            cluster.ask(new AddLearner("m5"));
+            cluster.await("the snapshot", () -> cluster.member(absent).raft().snapshots().boundary().index() > 0);
+
+            cluster.kill(leader);
+
+            assertThat(cluster.member(absent).replicator().members()).extracting(MemberStatus::id)
+                    .containsExactly("m1", "m2", "m3", "m4");
+        });
+    }
+
+    @Test
+    void aVoterWithoutDataAbstainsAlsoIfItWasToldThatItIsALearner(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            String outdated = cluster.followers().get(0);
+            cluster.network.lose(message -> message.concerns(outdated) && !message.concerns("m4"));
+            cluster.change(new Promote("m4"));
+            cluster.kill("m4");
+            cluster.erase("m4");
+            cluster.network.lose(message -> message.subject().equals(Inquiry.SUBJECT) && !message.concerns(outdated));
+
+            cluster.start("m4");
+
+            cluster.await("m4 to abstain", () -> cluster.member("m4").raft().abstention().isOn());
+            cluster.network.heal();
+            cluster.await("m4 to vote again", () -> !cluster.member("m4").raft().abstention().isOn());
+        });
+    }
+}

@@ -1,0 +1,158 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.storage.log.RaftLogReader;
+import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
+import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
+import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
+import io.atomix.storage.journal.Indexed;
+import io.atomix.storage.journal.JournalReader;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks the safety properties of Raft (figure 3 of its paper) on the members of a {@link SimulatedCluster}: one leader in a
+ * term, log matching, and that a committed entry never changes. Also, each committed list of members differs from the one
+ * before by one member.
+ */
+final class RaftInvariants {
+
+    private final Map<Long, String> leaders = new HashMap<>();
+    private final Map<Position, Entry> appended = new HashMap<>();
+    private final Map<Position, Long> termsBefore = new HashMap<>();
+    private final Map<Long, Entry> committed = new HashMap<>();
+    private final Set<String> removed = new HashSet<>();
+    private Map<String, Boolean> members = new TreeMap<>(Map.of("m1", true, "m2", true, "m3", true));
+    private long membersIndex;
+
+    private record Position(long index, long term) {}
+
+    /** What tells entries apart. {@code members} says of each member whether it votes, and is empty for other entries. */
+    private record Entry(long term, String type, long time, long session, long sequence, Map<String, Boolean> members) {
+
+        static Entry of(RaftLogEntry entry) {
+            Map<String, Boolean> members = new TreeMap<>();
+            if (entry instanceof ConfigurationEntry list) {
+                list.members().forEach(
+                        member -> members.put(member.memberId().id(), member.getType() == RaftMember.Type.ACTIVE));
+            }
+            return new Entry(entry.term(), entry.getClass().getSimpleName(), ((TimestampedEntry) entry).timestamp(),
+                    entry instanceof CommandEntry command ? command.session() : 0,
+                    entry instanceof CommandEntry command ? command.sequenceNumber() : 0, members);
+        }
+    }
+
+    /** Returns the check to run after each task of a member. */
+    Runnable observe(String name, DurableRaftContext raft) {
+        return new Observer(name, raft);
+    }
+
+    /** Returns the members by the last committed list. */
+    List<String> members() {
+        return List.copyOf(members.keySet());
+    }
+
+    List<String> voters() {
+        return members.keySet().stream().filter(members::get).toList();
+    }
+
+    /** Tells whether a removal of this member has ever been committed. */
+    boolean wasRemoved(String name) {
+        return removed.contains(name);
+    }
+
+    private static <K, V> void agree(Map<K, V> known, K key, V value, String property, String member) {
+        V other = known.putIfAbsent(key, value);
+        if (other != null && !other.equals(value)) {
+            throw new AssertionError(
+                    "%s is violated at %s: %s has %s, but it was %s".formatted(property, key, member, value, other));
+        }
+    }
+
+    private void commitMembers(long index, Map<String, Boolean> next) {
+        Set<String> changed = new TreeSet<>(members.keySet());
+        changed.addAll(next.keySet());
+        changed.removeIf(name -> members.containsKey(name) && members.get(name).equals(next.get(name)));
+        if (changed.size() != 1) {
+            throw new AssertionError("entry " + index + " changes the members from " + members + " to " + next);
+        }
+        changed.stream().filter(name -> !next.containsKey(name)).forEach(removed::add);
+        members = next;
+        membersIndex = index;
+    }
+
+    private final class Observer implements Runnable {
+
+        private final String name;
+        private final DurableRaftContext raft;
+        private final RaftLogReader reader;
+        private final NavigableMap<Long, Entry> log = new TreeMap<>();
+        private Indexed<RaftLogEntry> last;
+        private long commitIndex;
+
+        Observer(String name, DurableRaftContext raft) {
+            this.name = name;
+            this.raft = raft;
+            this.reader = raft.memberLog().openReader(1, JournalReader.Mode.ALL);
+        }
+
+        @Override
+        public void run() {
+            if (raft.getRole() == RaftServer.Role.LEADER) {
+                agree(leaders, raft.getTerm(), name, "one leader in a term", name);
+            }
+            if (raft.getLogWriter().getLastEntry() != last) {
+                last = raft.getLogWriter().getLastEntry();
+                checkNewEntries();
+            }
+            if (raft.getCommitIndex() > commitIndex) {
+                log.subMap(commitIndex, false, raft.getCommitIndex(), true).forEach(this::checkCommitted);
+                commitIndex = raft.getCommitIndex();
+            }
+        }
+
+        private void checkNewEntries() {
+            long first = raft.memberLog().firstIndex();
+            long end = raft.memberLog().lastIndex();
+            log.headMap(first).clear();
+            log.tailMap(end, false).clear();
+            while (!log.isEmpty() && log.lastEntry().getValue().term() != read(log.lastKey()).term()) {
+                log.pollLastEntry();
+            }
+            for (long index = log.isEmpty() ? first : log.lastKey() + 1; index <= end; index++) {
+                Entry entry = Entry.of(read(index));
+                Position position = new Position(index, entry.term());
+                agree(appended, position, entry, "log matching", name);
+                if (index > first) {
+                    agree(termsBefore, position, log.get(index - 1).term(), "log matching (the term before)", name);
+                }
+                log.put(index, entry);
+                if (index <= commitIndex) {
+                    checkCommitted(index, entry);
+                }
+            }
+        }
+
+        private RaftLogEntry read(long index) {
+            if (reader.getNextIndex() != index) {
+                reader.reset(index);
+            }
+            return reader.next().entry();
+        }
+
+        private void checkCommitted(long index, Entry entry) {
+            agree(committed, index, entry, "a committed entry never changes", name);
+            if (!entry.members().isEmpty() && index > membersIndex) {
+                commitMembers(index, entry.members());
+            }
+        }
+    }
+}

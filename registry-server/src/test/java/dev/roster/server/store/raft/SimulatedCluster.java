@@ -1,0 +1,279 @@
+package dev.roster.server.store.raft;
+
+import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.codec.BatchMachine;
+import dev.roster.server.store.raft.simulation.EventLoop;
+import dev.roster.server.store.raft.simulation.SimulatedNetwork;
+import dev.roster.server.store.raft.simulation.SimulatedProcess;
+import dev.roster.server.store.state.StateMachine;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Up to five real members with production timeouts, in a {@code @Simulated} test. {@link RaftInvariants} are checked after each
+ * of their tasks. A fatal error fails the test, unless a member that was removed reports that.
+ */
+final class SimulatedCluster {
+
+    static final List<String> FOUNDERS = List.of("m1", "m2", "m3");
+    static final List<String> NAMES = List.of("m1", "m2", "m3", "m4", "m5");
+
+    /** How long the steps of a scenario may take. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RETRY = Duration.ofMillis(100);
+
+    final EventLoop loop;
+    final SimulatedNetwork network;
+    final RaftInvariants invariants = new RaftInvariants();
+
+    private final Path directory;
+    private final Map<String, Member> running = new TreeMap<>();
+    private final Set<String> stoppedAsRemoved = new TreeSet<>();
+
+    record Member(SimulatedProcess process, AtomixReplicator replicator, DurableRaftContext raft) {}
+
+    private SimulatedCluster(Path directory, long seed) {
+        this.directory = directory;
+        this.loop = EventLoop.begin(seed);
+        this.network = new SimulatedNetwork();
+    }
+
+    /**
+     * Runs a scenario on a cluster of three that has taken a write at each member. When it fails, the trace is printed.
+     *
+     * @return the trace
+     */
+    static List<String> run(Path directory, long seed, Consumer<SimulatedCluster> scenario) {
+        SimulatedCluster cluster = new SimulatedCluster(directory, seed);
+        try {
+            FOUNDERS.forEach(founder -> cluster.start(founder, FOUNDERS, false));
+            FOUNDERS.forEach(founder -> cluster.put(founder, "first", founder));
+            scenario.accept(cluster);
+            return cluster.loop.trace();
+        } catch (AssertionError | RuntimeException e) {
+            cluster.loop.trace().forEach(System.out::println);
+            cluster.running.forEach((name, member) -> System.out.println(describe(name, member.raft())));
+            throw new AssertionError("roster.simulation.seed=" + seed + ": " + e.getMessage(), e);
+        } finally {
+            cluster.running().forEach(cluster::kill);
+            NAMES.forEach(cluster::erase);
+        }
+    }
+
+    private static String describe(String name, DurableRaftContext raft) {
+        return "%s: %s%s in term %d, log %d to %d, committed %d, applied %d, %s".formatted(name, raft.getRole(),
+                raft.abstention().isOn() ? " (abstains)" : "", raft.getTerm(), raft.memberLog().firstIndex(),
+                raft.memberLog().lastIndex(), raft.getCommitIndex(), raft.getLastApplied(),
+                raft.getCluster().getConfiguration());
+    }
+
+    /** Starts a member that knows the addresses of all five, and waits for an admin if the cluster does not know it. */
+    void start(String name) {
+        start(name, NAMES, false);
+    }
+
+    /** Starts a member that asks to be added and promoted, as the Helm chart's do. */
+    void startJoining(String name) {
+        start(name, NAMES, true);
+    }
+
+    private void start(String name, List<String> peers, boolean joinsByItself) {
+        loop.trace("start " + name);
+        RaftConfig config = new RaftConfig(name,
+                peers.stream().map(peer -> new MemberAddress(peer, "127.0.0.1", 1 + NAMES.indexOf(peer))).toList(),
+                "127.0.0.1", directory.resolve(name), RaftConfig.DEFAULT_ELECTION_TIMEOUT,
+                RaftConfig.DEFAULT_HEARTBEAT_INTERVAL, RaftConfig.DEFAULT_COMMAND_TIMEOUT, null, MemberVersion.UNNAMED,
+                joinsByItself);
+        SimulatedProcess process = new SimulatedProcess(name);
+        AtomixReplicator replicator = loop.in(process,
+                () -> AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
+                        (of, address, messaging) -> network.join(name, address), new SimpleMeterRegistry(),
+                        (message, cause) -> loop.after(Duration.ZERO, () -> fatal(name, process, message, cause))));
+        DurableRaftContext raft = (DurableRaftContext) field(field(replicator, "node"), "raft");
+        process.afterEachTask(invariants.observe(name, raft));
+        stoppedAsRemoved.remove(name);
+        running.put(name, new Member(process, replicator, raft));
+    }
+
+    private static Object field(Object owner, String name) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void fatal(String name, SimulatedProcess process, String message, Throwable cause) {
+        // The addition of a member may have been rolled back, and one that was removed may have been added again.
+        boolean outsider = !invariants.members().contains(name) || invariants.wasRemoved(name);
+        if (!(cause instanceof OutsiderException) || !outsider) {
+            throw new AssertionError(name + " stopped: " + message, cause);
+        }
+        if (process.isAlive() && isRunning(name)) {
+            kill(name);
+            stoppedAsRemoved.add(name);
+        }
+    }
+
+    /** Tells whether a member has found out that it was removed, and stopped. */
+    boolean hasStoppedAsRemoved(String name) {
+        return stoppedAsRemoved.contains(name);
+    }
+
+    void kill(String name) {
+        loop.trace("kill " + name);
+        Member member = running.remove(name);
+        member.process().kill();
+        member.raft().close();
+    }
+
+    /** Shuts a member down gracefully. */
+    void stop(String name) {
+        loop.trace("stop " + name);
+        Member member = running.remove(name);
+        member.process().afterEachTask(() -> {});
+        loop.in(member.process(), () -> {
+            member.replicator().close();
+            return null;
+        });
+        member.process().kill();
+    }
+
+    /** Deletes the data of a member that is not running. */
+    void erase(String name) {
+        try {
+            FileSystemUtils.deleteRecursively(directory.resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes enough at the leader for a snapshot to replace the beginning of its log, and takes that snapshot. */
+    void compactLeadersLog() {
+        String leader = leader();
+        long before = member(leader).raft().memberLog().lastIndex();
+        for (int i = 0; i < 30; i++) {
+            put(leader, "filler/" + before + "/" + i, "x".repeat(5_000));
+        }
+        retry("a snapshot", () -> member(leader).replicator().takeSnapshot());
+        if (member(leader).raft().memberLog().firstIndex() <= before + 1) {
+            throw new AssertionError("the log still has entry " + (before + 1));
+        }
+    }
+
+    /** Returns where a member keeps its log. */
+    Path raftDirectory(String name) {
+        return directory.resolve(name).resolve("raft");
+    }
+
+    List<String> running() {
+        return List.copyOf(running.keySet());
+    }
+
+    boolean isRunning(String name) {
+        return running.containsKey(name);
+    }
+
+    Member member(String name) {
+        return running.get(name);
+    }
+
+    /** Returns the running member that leads in the latest term. */
+    Optional<String> currentLeader() {
+        return running.keySet().stream().filter(name -> member(name).raft().isLeader())
+                .max(Comparator.comparingLong(name -> member(name).raft().getTerm()));
+    }
+
+    /** Waits for a leader. */
+    String leader() {
+        await("a leader", () -> currentLeader().isPresent());
+        return currentLeader().orElseThrow();
+    }
+
+    /** Returns the founders that do not lead. */
+    List<String> followers() {
+        String leader = leader();
+        return FOUNDERS.stream().filter(name -> !name.equals(leader)).toList();
+    }
+
+    CompletableFuture<CommandResult> propose(String by, String key, String value) {
+        return member(by).replicator().propose(Txn.of(new PutKey(Key.of(key), Value.of(value))));
+    }
+
+    /** Writes until it is acknowledged. */
+    void put(String by, String key, String value) {
+        retry("a write at " + by, () -> propose(by, key, value));
+    }
+
+    /** Returns what the replica of a member has, or null. */
+    String get(String at, String key) {
+        return member(at).replicator().stateMachine().view().find(Key.of(key)).map(found -> found.value().utf8())
+                .orElse(null);
+    }
+
+    /** Asks the leader for a change, once. */
+    CompletableFuture<Void> ask(MembershipChange change) {
+        return member(leader()).replicator().change(change);
+    }
+
+    /** Asks the leader for a change until it is made. */
+    void change(MembershipChange change) {
+        retry(change.toString(), () -> ask(change));
+    }
+
+    /** Adds a learner, starts it, and waits until it has the log. */
+    void addLearner(String name) {
+        change(new MembershipChange.AddLearner(name));
+        start(name);
+        put(name, "first", name);
+        loop.run(Duration.ofSeconds(2));
+    }
+
+    private void retry(String what, Supplier<CompletableFuture<?>> attempt) {
+        long end = loop.nanoTime() + PATIENCE.toNanos();
+        while (!succeeds(attempt.get())) {
+            if (loop.nanoTime() > end) {
+                throw new AssertionError(what + " did not succeed within " + PATIENCE);
+            }
+            loop.run(RETRY);
+        }
+    }
+
+    /** Waits for a call to end, and tells how it did. */
+    boolean succeeds(CompletableFuture<?> call) {
+        await("the end of a call", call::isDone);
+        return !call.isCompletedExceptionally();
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        await(what, PATIENCE, condition);
+    }
+
+    void await(String what, Duration limit, BooleanSupplier condition) {
+        if (!loop.runUntil(condition, limit)) {
+            throw new AssertionError("waited " + limit.toMillis() + " ms in vain for " + what);
+        }
+    }
+}

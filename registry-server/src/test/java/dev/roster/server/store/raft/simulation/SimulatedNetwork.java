@@ -1,0 +1,232 @@
+package dev.roster.server.store.raft.simulation;
+
+import io.atomix.cluster.messaging.ManagedMessagingService;
+import io.atomix.cluster.messaging.MessagingException;
+import io.atomix.cluster.messaging.MessagingService;
+import io.atomix.utils.net.Address;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Carries messages between simulated processes. It is harsher than TCP: single messages are lost, and overtake each other. It has
+ * no connections, names or TLS, so it does not test the transport. A request to a process that has ended is refused.
+ */
+public final class SimulatedNetwork {
+
+    /** Atomix's limit for a request that names none. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration NEVER = Duration.ofDays(1);
+    private static final int LATENCY_NANOS = 500_000;
+
+    private final EventLoop loop = EventLoop.current();
+    private final Map<String, Endpoint> endpoints = new HashMap<>();
+    private final Map<Address, String> names = new HashMap<>();
+    private final List<Function<Message, Duration>> faults = new ArrayList<>();
+    private final List<Predicate<Message>> resets = new ArrayList<>();
+
+    /** A request, or the response to it: then sender and receiver are exchanged, and the payload is still the request's. */
+    public record Message(String from, String to, String subject, byte[] request, boolean isResponse) {
+
+        /** Tells whether it belongs to a call of Raft, such as {@code append}. */
+        public boolean is(String call) {
+            return subject.endsWith("-" + call);
+        }
+
+        public boolean concerns(String member) {
+            return from.equals(member) || to.equals(member);
+        }
+    }
+
+    /** Returns the end of the calling process. A member that restarts gets a new one. */
+    public ManagedMessagingService join(String member, Address address) {
+        names.put(address, member);
+        return new Endpoint(member, address);
+    }
+
+    /** Loses messages; returns what ends the fault. */
+    public Runnable lose(Predicate<Message> which) {
+        return delay(message -> which.test(message) ? NEVER : Duration.ZERO);
+    }
+
+    /** Loses messages with their connection, so that the caller learns of it at once; returns what ends the fault. */
+    public Runnable reset(Predicate<Message> which) {
+        resets.add(which);
+        return () -> resets.remove(which);
+    }
+
+    /** Delays messages; returns what ends the fault. */
+    public Runnable delay(Function<Message, Duration> by) {
+        faults.add(by);
+        return () -> faults.remove(by);
+    }
+
+    /** Cuts some members off from all others; returns what ends the fault. */
+    public Runnable partition(List<String> side) {
+        return lose(message -> side.contains(message.from()) != side.contains(message.to()));
+    }
+
+    /** Ends all faults. Messages that are delayed still arrive late. */
+    public void heal() {
+        faults.clear();
+        resets.clear();
+    }
+
+    private void transmit(Message message, SimulatedProcess sender, Runnable arrival, Runnable refusal) {
+        // What a task sends after a sync has not left when the process is killed during the sync.
+        loop.afterSyncs(() -> {
+            long delay = loop.random().nextInt(LATENCY_NANOS);
+            boolean reset = false;
+            if (!message.from().equals(message.to())) {
+                for (Function<Message, Duration> fault : faults) {
+                    delay += fault.apply(message).toNanos();
+                }
+                reset = resets.stream().anyMatch(which -> which.test(message));
+            }
+            if (sender.isAlive() && delay < NEVER.toNanos()) {
+                loop.after(delay, reset ? refusal : arrival);
+            }
+        });
+    }
+
+    private final class Endpoint implements ManagedMessagingService {
+
+        private final String name;
+        private final Address address;
+        private final SimulatedProcess process = loop.process();
+        private final SimulatedExecutor thread = new SimulatedExecutor(1, Thread::new);
+        private final Map<String, BiFunction<Address, byte[], CompletableFuture<byte[]>>> handlers = new HashMap<>();
+        private boolean running;
+
+        Endpoint(String name, Address address) {
+            this.name = name;
+            this.address = address;
+        }
+
+        private CompletableFuture<byte[]> call(Address to, String subject, byte[] payload, Duration timeout) {
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
+            String peer = names.getOrDefault(to, "a member that has never run");
+            Message back = new Message(peer, name, subject, payload, true);
+            Runnable refusal = () -> thread.execute(() -> response.completeExceptionally(new ConnectException(peer)));
+            transmit(new Message(name, peer, subject, payload, false), process, () -> {
+                Endpoint other = endpoints.get(peer);
+                if (other == null || !other.running || !other.process.isAlive()) {
+                    transmit(back, process, refusal, refusal);
+                } else {
+                    other.thread.execute(() -> other.handle(address, subject, payload)
+                            .whenComplete((result, error) -> transmit(back, other.process,
+                                    () -> thread.execute(() -> complete(response, result, error)), refusal)));
+                }
+            }, refusal);
+            var timer = thread.schedule(() -> {
+                response.completeExceptionally(new TimeoutException(subject + " to " + peer));
+            }, (timeout == null ? TIMEOUT : timeout).toNanos(), TimeUnit.NANOSECONDS);
+            response.whenComplete((result, error) -> timer.cancel(false));
+            return response;
+        }
+
+        private CompletableFuture<byte[]> handle(Address from, String subject, byte[] payload) {
+            var handler = handlers.get(subject);
+            return handler == null
+                    ? CompletableFuture.failedFuture(new MessagingException.NoRemoteHandler())
+                    : handler.apply(from, payload);
+        }
+
+        private static void complete(CompletableFuture<byte[]> response, byte[] result, Throwable error) {
+            if (error == null) {
+                response.complete(result);
+            } else {
+                response.completeExceptionally(
+                        error instanceof MessagingException ? error : new MessagingException.RemoteHandlerFailure());
+            }
+        }
+
+        @Override
+        public Address address() {
+            return address;
+        }
+
+        @Override
+        public CompletableFuture<Void> sendAsync(Address to, String subject, byte[] payload, boolean keepAlive) {
+            call(to, subject, payload, null);
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> sendAndReceive(Address to, String subject, byte[] payload,
+                boolean keepAlive) {
+            return call(to, subject, payload, null);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> sendAndReceive(Address to, String subject, byte[] payload, boolean keepAlive,
+                Executor executor) {
+            return sendAndReceive(to, subject, payload, keepAlive, null, executor);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> sendAndReceive(Address to, String subject, byte[] payload, boolean keepAlive,
+                Duration timeout) {
+            return call(to, subject, payload, timeout);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> sendAndReceive(Address to, String subject, byte[] payload, boolean keepAlive,
+                Duration timeout, Executor executor) {
+            return call(to, subject, payload, timeout).whenCompleteAsync((result, error) -> {}, executor);
+        }
+
+        @Override
+        public void registerHandler(String subject, BiConsumer<Address, byte[]> handler, Executor executor) {
+            registerHandler(subject, (from, payload) -> {
+                handler.accept(from, payload);
+                return new byte[0];
+            }, executor);
+        }
+
+        @Override
+        public void registerHandler(String subject, BiFunction<Address, byte[], byte[]> handler, Executor executor) {
+            handlers.put(subject,
+                    (from, payload) -> CompletableFuture.supplyAsync(() -> handler.apply(from, payload), executor));
+        }
+
+        @Override
+        public void registerHandler(String subject, BiFunction<Address, byte[], CompletableFuture<byte[]>> handler) {
+            handlers.put(subject, handler);
+        }
+
+        @Override
+        public void unregisterHandler(String subject) {
+            handlers.remove(subject);
+        }
+
+        @Override
+        public CompletableFuture<MessagingService> start() {
+            running = true;
+            endpoints.put(name, this);
+            return CompletableFuture.completedFuture(this);
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+
+        @Override
+        public CompletableFuture<Void> stop() {
+            running = false;
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+}
