@@ -8837,6 +8837,9 @@ components:
           type: integer
           format: int32
           description: Newest data version that it knows; absent while it is away, and for the first servers of 0.1.0
+        stalled:
+          type: boolean
+          description: Whether it has stayed behind the leader for 10 s without progress; absent from older servers
     MemberRequest:
       type: object
       additionalProperties: false

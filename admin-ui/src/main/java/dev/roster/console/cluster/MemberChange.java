@@ -25,7 +25,7 @@ enum MemberChange {
     boolean isPossible(String id, ClusterStatus cluster) {
         Optional<ClusterStatus.Member> named = cluster.members().stream().filter(member -> member.id().equals(id))
                 .findFirst();
-        Optional<ClusterStatus.Member> answering = named.filter(ClusterStatus.Member::reachable);
+        Optional<ClusterStatus.Member> answering = named.filter(Quorum::counts);
         return cluster.leader() != null && after(id, cluster).spare() >= 0 && switch (this) {
             case ADD -> named.isEmpty();
             case PROMOTE -> answering.filter(member -> !member.voter()).isPresent();
@@ -40,7 +40,7 @@ enum MemberChange {
             case ADD, LEAD -> cluster.members();
             case REMOVE -> cluster.members().stream().filter(member -> !member.id().equals(id)).toList();
             case PROMOTE -> cluster.members().stream().map(member -> member.id().equals(id)
-                    ? new ClusterStatus.Member(id, member.address(), true, member.reachable())
+                    ? new ClusterStatus.Member(id, member.address(), true, Quorum.counts(member))
                     : member).toList();
         });
     }

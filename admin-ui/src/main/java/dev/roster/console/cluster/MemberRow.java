@@ -28,10 +28,15 @@ record MemberRow(ClusterStatus.Member member, String task, boolean here, @Nullab
         }
     }
 
-    /** Those that do not answer come first, then the leader. */
+    /** Whether it is stalled although it is reachable; of an unreachable member that is no news. */
+    public boolean stalled() {
+        return member.reachable() && !Quorum.counts(member);
+    }
+
+    /** Those that do not answer or are stalled come first, then the leader. */
     static List<MemberRow> of(ClusterStatus cluster, List<MemberUsage> usages) {
         return cluster.members().stream()
-                .sorted(Comparator.comparing(ClusterStatus.Member::reachable)
+                .sorted(Comparator.comparing(Quorum::counts)
                         .thenComparing(member -> !member.id().equals(cluster.leader())))
                 .map(member -> of(member, cluster, usages)).toList();
     }

@@ -23,6 +23,16 @@ class MemberRowTest {
     }
 
     @Test
+    void putsAStalledMemberFirstAndDoesNotCountOnIt() {
+        List<Member> three = List.of(members.get(0), members.get(1), new Member("c", null, true, true, null, 1, true));
+
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three), List.of()))
+                .extracting(row -> row.member().id() + " " + row.stalled() + " " + row.changes())
+                .containsExactly("c true [REMOVE]", "b false []", "a false [LEAD]");
+        assertThat(Quorum.of(three).outlook()).isEqualTo("tight");
+    }
+
+    @Test
     void offersNothingWithoutALeader() {
         assertThat(MemberRow.of(new ClusterStatus(null, "a", null, 1, 1, members), List.of()))
                 .flatExtracting(MemberRow::changes).isEmpty();

@@ -36,6 +36,18 @@ class OverviewTest extends PageTest {
     }
 
     @Test
+    void showsAStalledMember() {
+        server.setCluster(new ClusterStatus(null, "member-1", "member-1", 7, 4711,
+                List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false),
+                        new ClusterStatus.Member("member-2", null, true, true, null, null, true))));
+
+        browser.signIn("reader");
+
+        assertThat(browser.page().select("[aria-labelledby=members] li:has(.down)").eachText())
+                .containsExactly("member-2 Stalled");
+    }
+
+    @Test
     void warnsWhenNobodyLeads() {
         server.setCluster(new ClusterStatus("0c8d9f61-3b3c-4f0e-9a55-6f1b2f9f3d10", "member-1", null, 8, 1,
                 List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true))));

@@ -35,9 +35,16 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param reachable whether the answering member hears from it
      * @param version version of its program, null if it does not say
      * @param dataVersion newest data version that it knows; null if it does not say: it is away, or a server of 0.1.0
+     * @param stalled whether it has stayed behind the leader for 10 s without progress; null from older servers
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
-            @Nullable String version, @Nullable Integer dataVersion) {
+            @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled) {
+
+        /** Makes a member as older servers report it, which do not know whether it is stalled. */
+        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
+                @Nullable Integer dataVersion) {
+            this(id, address, voter, reachable, version, dataVersion, null);
+        }
 
         /** Makes a member that does not say what it knows. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable) {

@@ -59,12 +59,19 @@ final class MembersCommand implements Callable<String> {
         String members = status.members().stream().map(member -> "%-16s %-24s %-8s %-12s %s".formatted(member.id(),
                 member.address() == null ? "-" : member.address(),
                 member.id().equals(status.leader()) ? "leader" : member.voter() ? "voter" : "learner",
-                version(member), member.reachable() ? "" : "not reachable").stripTrailing())
+                version(member), trouble(member)).stripTrailing())
                 .collect(Collectors.joining("\n"));
         return status.dataVersion() == null ? members : members + "\ndata version " + status.dataVersion();
     }
 
     /** Returns the newest data version that a member knows, and the version of its program if it says that. */
+    private static String trouble(ClusterStatus.Member member) {
+        if (!member.reachable()) {
+            return "not reachable";
+        }
+        return Boolean.TRUE.equals(member.stalled()) ? "stalled" : "";
+    }
+
     private static String version(ClusterStatus.Member member) {
         if (member.dataVersion() == null) {
             return "-";

@@ -149,6 +149,13 @@ final class MemberCheck {
             return Finding.bad(CHECK, found, "a leader", "Nothing can be written: bring back " + (voters / 2 + 1)
                     + " of the " + voters + " voters (docs/operating/cluster.md).");
         }
+        List<String> stalled = status.members().stream()
+                .filter(member -> member.reachable() && Boolean.TRUE.equals(member.stalled()))
+                .map(ClusterStatus.Member::id).toList();
+        if (!stalled.isEmpty()) {
+            return Finding.warning(CHECK, found + "; stalled: " + String.join(", ", stalled), "no stalled member",
+                    "Check its disk and the network from the leader to it, then restart it (docs/operating/cluster.md).");
+        }
         if (away.isEmpty() && voters % 2 == 0) {
             return Finding.warning(CHECK, found, "an odd number of voters, not " + voters,
                     "They survive no more losses than " + (voters - 1) + " do: add a member, or remove one.");

@@ -122,6 +122,8 @@ class MemberCheckTest {
 
         assertThat(MemberCheck.presence(status("a", 1, A, B, away)).line()).startsWith("warning")
                 .contains("not from c");
+        assertThat(MemberCheck.presence(status("a", 1, A, B, new Member("c", null, true, true, null, 1, true))).line())
+                .startsWith("warning").contains("stalled: c");
         assertThat(MemberCheck.presence(status("a", 1, A, B)).line()).startsWith("warning").contains("odd number");
         assertThat(MemberCheck.presence(status(null, 1, A, B, away)).line()).startsWith("bad").contains("2 of the 3");
     }

@@ -29,6 +29,7 @@ class ClusterApiTest extends ServerTest {
         HttpResponse<String> response = send(asAdmin("/api/v1/cluster"));
 
         ClusterStatus status = read(response, ClusterStatus.class);
+        assertThat(status.members()).extracting(ClusterStatus.Member::stalled).containsExactly(false);
         assertThat(status.member()).isEqualTo("member-1");
         assertThat(status.leader()).isEqualTo("member-1");
         assertThat(status.revision()).isPositive();
