@@ -78,6 +78,24 @@ final class Containers {
      * @param name of the pod; that of a member ends in its ordinal
      */
     Process start(Manifest pod, String name, String uid) throws IOException {
+        String jar = pod.text("spec.containers.0.image").endsWith(":" + RELEASED)
+                ? ReleasedServer.require().toString()
+                : ServerCommand.jar();
+        ProcessBuilder process = prepare(pod, name, uid,
+                tmp -> List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + JVM_OPTIONS,
+                        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx512m",
+                        "-Djdk.net.hosts.file=" + directory.resolve("hosts"), "-Djava.io.tmpdir=" + tmp, "-jar", jar));
+        process.environment().replaceAll((_, value) -> value.equals("0.0.0.0") ? addressOf(ordinalOf(name)) : value);
+        return process.start();
+    }
+
+    /**
+     * Returns the container's process, not started yet. Only the paths of volumes differ from what the pod has.
+     *
+     * @param java returns the command up to the container's arguments, given the folder for temporary files
+     */
+    ProcessBuilder prepare(Manifest pod, String name, String uid, Function<Path, List<String>> java)
+            throws IOException {
         Manifest container = pod.items("spec.containers").getFirst();
         Path root = Files.createDirectories(directory.resolve("pods").resolve(uid));
         Map<String, Path> mounts = new HashMap<>();
@@ -88,14 +106,7 @@ final class Containers {
         for (Manifest variable : container.itemsIfAny("env")) {
             environment.put(variable.text("name"), local(valueOf(variable, pod, name, uid), mounts));
         }
-        environment.replaceAll((_, value) -> value.equals("0.0.0.0") ? addressOf(ordinalOf(name)) : value);
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + JVM_OPTIONS, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx512m",
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"), "-Djava.io.tmpdir=" + mounts.get("/tmp"), "-jar",
-                container.text("image").endsWith(":" + RELEASED)
-                        ? ReleasedServer.require().toString()
-                        : ServerCommand.jar()));
+        List<String> command = new ArrayList<>(java.apply(mounts.get("/tmp")));
         for (String argument : container.texts("args")) {
             command.add(Pattern.compile("\\$\\((\\w+)\\)").matcher(local(argument, mounts))
                     .replaceAll(variable -> Matcher.quoteReplacement(environment.get(variable.group(1)))));
@@ -104,7 +115,7 @@ final class Containers {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logOf(name).toFile()));
         process.environment().clear();
         process.environment().putAll(environment);
-        return process.start();
+        return process;
     }
 
     static int ordinalOf(String member) {
