@@ -124,6 +124,11 @@ public final class Substitutes {
     }
 
     @Instance
+    public static CompletableFuture<Void> thenRunAsync(CompletableFuture<?> future, Runnable action) {
+        return future.thenRunAsync(action, new SimulatedExecutor(1, Thread::new));
+    }
+
+    @Instance
     public static <T> T join(CompletableFuture<T> future) {
         if (!EventLoop.current().runUntil(future::isDone, LONGEST_JOIN)) {
             throw new AssertionError("a future was not completed within " + LONGEST_JOIN);
