@@ -8,6 +8,7 @@ import io.atomix.primitive.SyncPrimitive;
 import io.atomix.primitive.config.PrimitiveConfig;
 import io.atomix.primitive.service.PrimitiveService;
 import io.atomix.primitive.service.ServiceConfig;
+import io.atomix.utils.serializer.Namespace;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -25,6 +26,9 @@ final class StorePrimitiveType
 
     private final Supplier<StoreService> services;
 
+    /** Atomix would build it, and a Kryo with it, for each attempt to open a session: ten times a second without a leader. */
+    private final Namespace namespace = PrimitiveType.super.namespace();
+
     StorePrimitiveType(Supplier<StoreService> services) {
         this.services = services;
     }
@@ -32,6 +36,11 @@ final class StorePrimitiveType
     @Override
     public String name() {
         return "roster-store";
+    }
+
+    @Override
+    public Namespace namespace() {
+        return namespace;
     }
 
     @Override
