@@ -13,6 +13,7 @@ import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.Indexed;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <li>A learner votes, and a candidate that is no voter here gets a vote, if the candidate's log goes beyond this member's log
  * and list: the list is outdated, and only a leader could correct it (Raft dissertation §4.1). Atomix refuses, so that a
  * majority may have no leader. Any other candidate that is no voter has no effect; Atomix would adopt its term.
+ * <li>A follower that hears its leader rejects polls (Raft dissertation §9.6). Atomix lets a member that the leader cannot
+ * reach, such as a new pod whose name does not resolve yet, depose the leader.
  * <li>A candidate polls again after two terms without a result. Atomix raises its term for as long as it is cut off.
  * </ul>
  *
@@ -37,12 +40,28 @@ final class ElectionGuard {
 
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
+    private final LongSupplier nanoTime;
+    private long leaderHeard;
     private @Nullable RaftRole candidacy;
     private long firstTermOfCandidacy;
 
-    ElectionGuard(DurableRaftContext raft, RaftServerProtocol wire) {
+    ElectionGuard(DurableRaftContext raft, RaftServerProtocol wire, LongSupplier nanoTime) {
         this.raft = raft;
         this.wire = wire;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Notes an append of the leader of a term. */
+    void heardLeaderOf(long term) {
+        if (term >= raft.getTerm()) {
+            leaderHeard = nanoTime.getAsLong();
+        }
+    }
+
+    /** Within half the election timeout: when the leader is gone, no member that polls after a whole one is held up. */
+    private boolean hearsLeader() {
+        return raft.getRole() == RaftServer.Role.LEADER || (raft.knownLeader() != null
+                && nanoTime.getAsLong() - leaderHeard < raft.getElectionTimeout().toNanos() / 2);
     }
 
     CompletableFuture<PollResponse> poll(MemberId member, PollRequest request) {
@@ -77,15 +96,12 @@ final class ElectionGuard {
     }
 
     CompletableFuture<PollResponse> onPoll(PollRequest request) {
-        boolean eligible = isEligible(request.candidate(), request.lastLogIndex(), request.lastLogTerm());
         if (areBothVoters(request.candidate())) {
             // A follower in a later term rejects the list of members without saying why, and may be sent nothing else.
             raft.giveWay(request.term());
-            if (eligible) {
-                return raft.getRaftRole().onPoll(request);
-            }
         }
-        boolean accepted = eligible && request.term() >= raft.getTerm() && raft.getRole() != RaftServer.Role.LEADER;
+        boolean accepted = request.term() >= raft.getTerm() && !hearsLeader()
+                && isEligible(request.candidate(), request.lastLogIndex(), request.lastLogTerm());
         return CompletableFuture.completedFuture(PollResponse.builder().withStatus(RaftResponse.Status.OK)
                 .withTerm(accepted ? request.term() : raft.getTerm()).withAccepted(accepted).build());
     }

@@ -49,7 +49,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
     /** Names the context of this member; requests that arrive before wait. The context's constructor takes the protocol. */
     void bind(DurableRaftContext raft) {
         guards.complete(new Guards(raft, new ReplicationGuard(raft, wire), new FollowerGuard(raft),
-                new ElectionGuard(raft, wire), new LeadershipTransfer(raft)));
+                new ElectionGuard(raft, wire, System::nanoTime), new LeadershipTransfer(raft)));
     }
 
     @Override
@@ -111,7 +111,10 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerAppendHandler(Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
-        super.registerAppendHandler(request -> onRaftThread(guard -> guard.follower().onAppend(request)));
+        super.registerAppendHandler(request -> onRaftThread(guard -> {
+            guard.election().heardLeaderOf(request.term());
+            return guard.follower().onAppend(request);
+        }));
     }
 
     @Override
