@@ -12,7 +12,6 @@ import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
-import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
@@ -151,8 +150,7 @@ final class RaftNode implements AutoCloseable {
                     .withClientId(config.member())
                     .withMemberId(self)
                     .withPartitionId(PartitionId.from(GROUP, 1))
-                    .withProtocol(new RaftClientCommunicator(GROUP, Serializer.using(PROTOCOL),
-                            scope))
+                    .withProtocol(new LeaderRouting(GROUP, Serializer.using(PROTOCOL), scope, raft::knownLeader))
                     .build();
             return new RaftNode(transport, scope, raft, client, members, identity, captured, metrics,
                     config.joinsByItself(), fatal);

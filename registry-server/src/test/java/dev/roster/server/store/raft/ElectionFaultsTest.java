@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.protocol.AppendRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +62,68 @@ class ElectionFaultsTest {
 
             assertThat(polls).hasValue(0);
         });
+    }
+
+    @Test
+    void aMemberThatTheLeaderCannotReachDoesNotDeposeIt(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.loop.run(ofSeconds(1));
+            String leader = cluster.leader();
+            String nameless = cluster.followers().get(0);
+            long term = cluster.member(leader).raft().getTerm();
+
+            cluster.network.reset(message -> message.to().equals(nameless) && !message.isResponse());
+            cluster.loop.run(ofSeconds(10));
+
+            assertThat(cluster.member(cluster.leader()).raft().getTerm()).isEqualTo(term);
+        });
+    }
+
+    @Test
+    void aDeposedLeaderDoesNotHoldOffAnElection(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            DurableRaftContext old = cluster.member(cluster.leader()).raft();
+            String follower = cluster.followers().get(0);
+            DurableRaftContext raft = cluster.member(follower).raft();
+            AppendRequest heartbeat = AppendRequest.builder().withTerm(old.getTerm()).withLeader(old.localMemberId())
+                    .withEntries(new ArrayList<>()).withCommitIndex(0).build();
+            AtomicInteger polls = new AtomicInteger();
+            cluster.network.lose(message -> {
+                if (message.is("poll") && message.from().equals(follower)) {
+                    polls.incrementAndGet();
+                }
+                return message.from().equals(follower);
+            });
+            raft.getThreadContext().execute(() -> raft.setTerm(heartbeat.term() + 1));
+
+            for (int i = 0; i < 15; i++) {
+                ((GuardedProtocol) old.getProtocol()).announce(raft.localMemberId(), heartbeat);
+                cluster.loop.run(ofMillis(200));
+            }
+
+            assertThat(polls).hasPositiveValue();
+        });
+    }
+
+    /** An election takes up to two election timeouts, and as long again if the votes are split. */
+    @Test
+    void writesGoOnAsSoonAsThereIsALeaderAfterANodeHasVanished(@TempDir Path directory) {
+        for (int seed = 0; seed < 10; seed++) {
+            SimulatedCluster.run(directory, seed, cluster -> {
+                cluster.loop.run(ofSeconds(1));
+                String leader = cluster.leader();
+                List<String> followers = cluster.followers();
+                cluster.network.partition(List.of(leader));
+                cluster.kill(leader);
+
+                List<? extends CompletableFuture<?>> writes = followers.stream()
+                        .map(at -> cluster.propose(at, "key", at)).toList();
+
+                cluster.await("a new leader", ofSeconds(4), () -> cluster.currentLeader().isPresent());
+                cluster.loop.run(ofMillis(300));
+                assertThat(writes).allMatch(write -> write.isDone() && !write.isCompletedExceptionally());
+            });
+        }
     }
 
     @Test
