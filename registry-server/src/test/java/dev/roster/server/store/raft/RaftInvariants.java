@@ -116,6 +116,10 @@ final class RaftInvariants {
             if (raft.getCommitIndex() > commitIndex) {
                 log.subMap(commitIndex, false, raft.getCommitIndex(), true).forEach(this::checkCommitted);
                 commitIndex = raft.getCommitIndex();
+                long list = raft.getCluster().getConfiguration().index();
+                if (list <= commitIndex && committed.containsKey(list) && committed.get(list).members().isEmpty()) {
+                    throw new AssertionError(name + " uses a list of members that entry " + list + " does not have");
+                }
             }
         }
 

@@ -115,7 +115,7 @@ class RaftSimulationTest {
                 .as("different states of the members").hasSize(1);
     }
 
-    /** Every member takes a write and is ready, and all have the same last write. */
+    /** Every member takes a write and is ready, and all have the same last write and list of members. */
     private void awaitRecovery(SimulatedCluster cluster) {
         long began = cluster.loop.nanoTime();
         Duration limit = RaftConfig.DEFAULT_ELECTION_TIMEOUT.multipliedBy(ELECTION_TIMEOUTS_TO_RECOVER);
@@ -143,6 +143,8 @@ class RaftSimulationTest {
     private static boolean hasRecovered(SimulatedCluster cluster, String name, CompletableFuture<?> write) {
         return write != null && write.isDone() && !write.isCompletedExceptionally() && cluster.isRunning(name)
                 && cluster.member(name).replicator().hasCaughtUp() && !cluster.member(name).raft().abstention().isOn()
+                && cluster.member(name).replicator().members().stream().map(MemberStatus::id).toList()
+                        .equals(cluster.invariants.members())
                 && cluster.running().stream().allMatch(other -> revision(cluster, other) <= revision(cluster, name));
     }
 

@@ -130,6 +130,8 @@ final class RandomFaults {
         if (!cluster.invariants.members().contains(name)) {
             return;
         }
+        // Once in a run: it takes long, and ends the other faults.
+        kinds.removeIf(Fault.LOSE_DATA::equals);
         heal();
         loop.run(Duration.ofMillis(2 * LONGEST_MILLIS));
         if (cluster.invariants.voters().size() >= 3 && cluster.invariants.members().contains(name)
