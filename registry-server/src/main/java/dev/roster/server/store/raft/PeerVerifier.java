@@ -2,11 +2,16 @@ package dev.roster.server.store.raft;
 
 import io.atomix.cluster.Member;
 import io.atomix.utils.net.Address;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +22,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerVerifier {
 
+    /** Twice as long as Kubernetes' DNS caches a name by default. */
+    static final Duration STALE_NAME = Duration.ofMinutes(1);
+
     private final MemberAddress self;
+    private final LongSupplier nanoTime;
+    private final Map<Address, Alias> aliases = new ConcurrentHashMap<>();
     private final List<MemberAddress> configured;
     private volatile Supplier<? extends Collection<Member>> known = List::of;
     private volatile Supplier<@Nullable UUID> cluster = () -> null;
 
+    /** A member that has been answering under another name than its own. */
+    private record Alias(MemberAddress member, long since) {}
+
     PeerVerifier(MemberAddress self, List<MemberAddress> configured) {
+        this(self, configured, System::nanoTime);
+    }
+
+    PeerVerifier(MemberAddress self, List<MemberAddress> configured, LongSupplier nanoTime) {
         this.self = self;
         this.configured = configured;
+        this.nanoTime = nanoTime;
     }
 
     /** Sets the source of the addresses that members advertise, which take precedence over the configured ones. */
@@ -70,6 +88,7 @@ final class PeerVerifier {
         }
         if (isAt(member, dialed)) {
             // Even with data of another cluster: ClusterScope keeps Raft apart, and OutsiderWatch has to find out.
+            aliases.remove(dialed);
             return Optional.empty();
         }
         UUID ours = cluster.get();
@@ -79,10 +98,20 @@ final class PeerVerifier {
                     : Optional.of(member + " of another cluster, " + peer.cluster() + ", answers there");
         }
         // Without both ids, only the name tells a pod from its namesake in another cluster.
-        return NameLookup.isLiteral(dialed.host()) || NameLookup.isLiteral(member.host())
+        return NameLookup.isLiteral(dialed.host()) || NameLookup.isLiteral(member.host()) || isAlias(dialed, member)
                 ? Optional.empty()
-                : Optional.of(member + " answers there, which may be of another cluster. If it is not, use that address"
-                        + " in roster.cluster.members");
+                : Optional.of(member + " answers there, which may be of another cluster. It is accepted after "
+                        + STALE_NAME.toSeconds() + " s, or at once with that address in roster.cluster.members");
+    }
+
+    /** Tells whether one name is short for the other, or has led to the member for longer than a stale name would. */
+    private boolean isAlias(Address dialed, MemberAddress member) {
+        String one = dialed.host().toLowerCase(Locale.ROOT) + ".";
+        String other = member.host().toLowerCase(Locale.ROOT) + ".";
+        long now = nanoTime.getAsLong();
+        Alias alias = aliases.merge(dialed, new Alias(member, now),
+                (seen, fresh) -> seen.member().equals(member) ? seen : fresh);
+        return one.startsWith(other) || other.startsWith(one) || now - alias.since() >= STALE_NAME.toNanos();
     }
 
     private static boolean isAt(MemberAddress member, Address address) {

@@ -22,7 +22,8 @@ class PeerVerifierTest {
     private static final MemberAddress B = MemberAddress.valueOf("b=b.prod:7401");
     private static final Address DIALED = Address.from(B.host(), B.port());
 
-    private final PeerVerifier verifier = new PeerVerifier(A, List.of(A, B));
+    private long now;
+    private final PeerVerifier verifier = new PeerVerifier(A, List.of(A, B), () -> now);
 
     @Test
     void acceptsTheExpectedMemberWhateverItsCluster() {
@@ -52,6 +53,17 @@ class PeerVerifierTest {
     void comparesNamesWhileAClusterIdIsMissing() {
         assertThat(mismatch("b=b.test:7401", THEIRS)).get().asString().contains("roster.cluster.members");
         assertThat(mismatch("b=10.0.0.2:7401", THEIRS)).isEmpty();
+    }
+
+    @Test
+    void aMemberWithoutDataAcceptsAnAliasThatCannotBeAStaleName() {
+        assertThat(mismatch("b=b.prod.example:7401", OURS)).as("a short name").isEmpty();
+        assertThat(mismatch("b=node-7.example:7401", OURS)).isPresent();
+
+        now += PeerVerifier.STALE_NAME.toNanos();
+
+        assertThat(mismatch("b=node-7.example:7401", OURS)).isEmpty();
+        assertThat(mismatch("b=b.test:7401", THEIRS)).isPresent();
     }
 
     @Test
