@@ -17,11 +17,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,9 @@ final class GuardedMessaging extends NettyMessagingService {
     /** For connecting, certificates, and a pause of the peer's JVM. A name lookup has as long again. */
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(3);
 
+    /** The timeout doubles with each handshake that exceeds it: cold JVMs on few cores would otherwise never finish one. */
+    private static final int MOST_DOUBLINGS = 2;
+
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
     private static final int SOCKET_BUFFER_BYTES = 1024 * 1024;
 
@@ -57,6 +63,7 @@ final class GuardedMessaging extends NettyMessagingService {
     private final PeerConnections connections;
     private final Duration handshakeTimeout;
     private final Duration idleTimeout;
+    private final Map<Address, Integer> slowHandshakes = new ConcurrentHashMap<>();
     private volatile Consumer<MemberIdentity> callers = _ -> {};
 
     /** Platform threads, since a lookup blocks in native code. They end by themselves when idle. */
@@ -165,11 +172,18 @@ final class GuardedMessaging extends NettyMessagingService {
                 usable.completeExceptionally(connected.cause());
             }
         });
-        return usable.orTimeout(handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((_, error) -> {
-            if (error != null && channel.isOpen()) {
-                var _ = channel.close();
-            }
-        });
+        int doublings = slowHandshakes.getOrDefault(to, 0);
+        return usable.orTimeout(handshakeTimeout.toMillis() << doublings, TimeUnit.MILLISECONDS)
+                .whenComplete((_, error) -> {
+                    if (error instanceof TimeoutException) {
+                        slowHandshakes.put(to, Math.min(doublings + 1, MOST_DOUBLINGS));
+                    } else {
+                        slowHandshakes.remove(to);
+                    }
+                    if (error != null && channel.isOpen()) {
+                        var _ = channel.close();
+                    }
+                });
     }
 
     private Bootstrap bootstrap(ChannelHandler handshake) {

@@ -45,6 +45,9 @@ final class MemberTransport extends AtomixCluster {
 
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Atomix would open 8, each with a TLS handshake, when all members start and have the least CPU time to spare. */
+    static final int CONNECTIONS_PER_PEER = 2;
+
     private static final PrivateField MEMBERS = new PrivateField(HeartbeatMembershipProtocol.class, "members");
 
     private final MessagingConfig messaging;
@@ -78,7 +81,8 @@ final class MemberTransport extends AtomixCluster {
                 .setHeartbeatInterval(MEMBERSHIP_INTERVAL).setFailureTimeout(MEMBERSHIP_TIMEOUT));
         MessagingConfig messaging = new MessagingConfig()
                 .setInterfaces(List.of(config.bindAddress()))
-                .setPort(self.port());
+                .setPort(self.port())
+                .setConnectionPoolSize(CONNECTIONS_PER_PEER);
         cluster.setMessagingConfig(messaging);
         cluster.getMulticastConfig().setEnabled(false);
 

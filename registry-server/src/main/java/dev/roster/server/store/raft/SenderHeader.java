@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the sender's address, with which each direction of a connection begins, in place of Atomix's decoder. That one
@@ -16,6 +18,15 @@ import java.util.List;
  * behind Atomix's handshake handler.
  */
 final class SenderHeader extends ByteToMessageDecoder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SenderHeader.class);
+
+    /** This is the last handler during the handshake, and Netty would log a stack trace for each one that fails. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.warn("The handshake with {} failed: {}", context.channel().remoteAddress(), cause.getMessage());
+        var _ = context.close();
+    }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws UnknownHostException {

@@ -1,6 +1,7 @@
 package dev.roster.server.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.atomix.cluster.Member;
 import io.atomix.cluster.messaging.ManagedMessagingService;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +123,22 @@ class GuardedMessagingTest {
         }
 
         expectAnAnswer();
+    }
+
+    @Test
+    void reachesAMemberThatNeedsLongerThanTheLimitForEachHandshake() throws Exception {
+        ManagedMessagingService slow = messaging(port);
+        // Stands for the CPU time that a cold JVM needs; it delays the response to the first probe.
+        slow.registerHandler(MemberIdentity.SUBJECT, (from, caller) -> CompletableFuture.supplyAsync(
+                () -> new MemberIdentity(new MemberAddress("slow", "127.0.0.1", port), null).encode(),
+                CompletableFuture.delayedExecutor(LIMIT.toMillis() * 3 / 2, TimeUnit.MILLISECONDS)));
+        slow.registerHandler(SUBJECT, (from, greeting) -> greeting, DIRECT);
+        slow.start().join();
+        try {
+            await().atMost(LONG_ENOUGH).untilAsserted(() -> assertThat(send()).succeedsWithin(LONG_ENOUGH));
+        } finally {
+            slow.stop().join();
+        }
     }
 
     @Test

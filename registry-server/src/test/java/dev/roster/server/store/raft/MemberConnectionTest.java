@@ -124,7 +124,7 @@ class MemberConnectionTest {
         try (VanishingNode node = new VanishingNode(m2.port(), hidden)) {
             MessagingService caller = start(MemberNetwork.TCP, m1, new MemberAddress("m4", ABSENT, hidden));
             assertReaches(caller, m2);
-            assertThat(node.connections()).isEqualTo(SUBJECTS.size());
+            assertThat(node.connections()).isEqualTo(MemberTransport.CONNECTIONS_PER_PEER);
 
             node.vanish();
             await().atMost(LONG_ENOUGH).until(() -> node.connections() == 0);
