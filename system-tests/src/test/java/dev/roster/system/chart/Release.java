@@ -1,8 +1,5 @@
 package dev.roster.system.chart;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,17 +10,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** A Helm release without a cluster: each revision is rendered with the secrets and the StatefulSet of the previous one in view. */
 final class Release {
 
-    static final String ADMIN_PASSWORD = "the password of the admin";
-
     private final String values;
     private final Map<String, Manifest> secrets = new ConcurrentHashMap<>();
     private volatile @Nullable Chart chart;
 
-    /** @param values YAML in block style, without {@code replicaCount} and {@code admin} */
+    /** @param values YAML in block style, without {@code replicaCount} */
     Release(String values) {
         this.values = values;
-        secrets.put("admin", new Manifest(Map.of("data",
-                Map.of("password", Base64.getEncoder().encodeToString(ADMIN_PASSWORD.getBytes(UTF_8))))));
     }
 
     /** Renders the next revision, which is the current one from then on. */
@@ -37,7 +30,7 @@ final class Release {
                         secret -> kubernetes.put("/api/v1/namespaces/infra/secrets/" + secret.name(), json(secret)));
             }
             Chart next = Chart
-                    .render("replicaCount: %d\nadmin: {passwordSecret: admin}\n%s".formatted(replicas, values));
+                    .render("replicaCount: %d\n%s".formatted(replicas, values));
             next.matching("Secret").forEach(secret -> secrets.put(secret.name(), secret));
             chart = next;
             return next;

@@ -74,8 +74,7 @@ final class TestBed implements AutoCloseable {
     private final Random random;
     private List<String> java = List.of();
     private double addressReuse;
-    private volatile String authorization = "Basic "
-            + Base64.getEncoder().encodeToString(("admin:" + Release.ADMIN_PASSWORD).getBytes(UTF_8));
+    private volatile String authorization = "";
 
     /**
      * Creates an empty bed, or skips the test where that is not possible.
@@ -109,6 +108,11 @@ final class TestBed implements AutoCloseable {
         release.render(replicas);
         IntStream.range(0, replicas).forEach(this::start);
         awaitAllReady();
+        // Only the member that has created the admin keeps its file.
+        Path password = members().stream().map(pod -> containers.claim("data-" + pod.name()).resolve("admin-password"))
+                .filter(Files::exists).findFirst().orElseThrow();
+        authorization = "Basic "
+                + Base64.getEncoder().encodeToString(("admin:" + Files.readString(password).strip()).getBytes(UTF_8));
         authorization = "Bearer " + issueToken("admin");
     }
 
