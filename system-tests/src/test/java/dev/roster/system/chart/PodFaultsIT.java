@@ -73,6 +73,15 @@ class PodFaultsIT {
     }
 
     @Test
+    void theLeadersNodeDies() {
+        int leader = bed.leader();
+        bed.vanish(leader);
+        assertReadyInTime(bed.start(leader));
+
+        assertWritesWentOn();
+    }
+
+    @Test
     void aMemberStartsBeforeItsOwnNameResolves() throws InterruptedException {
         String name = TestBed.dnsName(follower);
         bed.drain(follower);

@@ -51,7 +51,7 @@ public final class SampleProcess implements AutoCloseable {
     }
 
     /** Finds the jar by its manifest: test runners hide the class path behind a jar of their own. */
-    static Path jar(String name) throws IOException {
+    public static Path jar(String name) throws IOException {
         var manifests = SampleProcess.class.getClassLoader().getResources("META-INF/MANIFEST.MF");
         for (URL manifest : Collections.list(manifests)) {
             if (manifest.openConnection() instanceof JarURLConnection connection) {
