@@ -2,6 +2,7 @@ package dev.roster.server.store.raft;
 
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
 import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
@@ -9,6 +10,7 @@ import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Checks the safety properties of Raft (figure 3 of its paper) on the members of a {@link SimulatedCluster}: one leader in a
@@ -32,6 +35,7 @@ final class RaftInvariants {
     private final Set<String> removed = new HashSet<>();
     private Map<String, Boolean> members = new TreeMap<>(Map.of("m1", true, "m2", true, "m3", true));
     private long membersIndex;
+    private final Map<Position, Map<String, Boolean>> uncommittedLists = new HashMap<>();
 
     private record Position(long index, long term) {}
 
@@ -64,6 +68,14 @@ final class RaftInvariants {
         return members.keySet().stream().filter(members::get).toList();
     }
 
+    /** Tells whether these members are a majority of the committed list, and of each later one that may be in use. */
+    boolean areAMajority(Collection<String> names) {
+        return Stream.concat(Stream.of(members), uncommittedLists.values().stream()).allMatch(list -> {
+            List<String> voters = list.keySet().stream().filter(list::get).toList();
+            return voters.stream().filter(names::contains).count() * 2 > voters.size();
+        });
+    }
+
     /** Tells whether a removal of this member has ever been committed. */
     boolean wasRemoved(String name) {
         return removed.contains(name);
@@ -87,6 +99,7 @@ final class RaftInvariants {
         changed.stream().filter(name -> !next.containsKey(name)).forEach(removed::add);
         members = next;
         membersIndex = index;
+        uncommittedLists.keySet().removeIf(position -> position.index() <= index);
     }
 
     private final class Observer implements Runnable {
@@ -102,12 +115,18 @@ final class RaftInvariants {
             this.name = name;
             this.raft = raft;
             this.reader = raft.memberLog().openReader(1, JournalReader.Mode.ALL);
+            run();
         }
 
         @Override
         public void run() {
             if (raft.getRole() == RaftServer.Role.LEADER) {
                 agree(leaders, raft.getTerm(), name, "one leader in a term", name);
+                for (RaftMemberContext member : raft.getCluster().getRemoteMemberStates()) {
+                    if (!member.canInstall() && raft.memberLog().firstIndex() == 1) {
+                        throw new AssertionError(name + " sends a snapshot although it has the whole log");
+                    }
+                }
             }
             if (raft.getLogWriter().getLastEntry() != last) {
                 last = raft.getLogWriter().getLastEntry();
@@ -127,6 +146,11 @@ final class RaftInvariants {
             long first = raft.memberLog().firstIndex();
             long end = raft.memberLog().lastIndex();
             log.headMap(first).clear();
+            log.tailMap(end, false).forEach((index, dropped) -> {
+                if (dropped.equals(committed.get(index)) && dropped.term() == raft.getTerm()) {
+                    throw new AssertionError(name + " has dropped entry " + index + ", which is committed");
+                }
+            });
             log.tailMap(end, false).clear();
             while (!log.isEmpty() && log.lastEntry().getValue().term() != read(log.lastKey()).term()) {
                 log.pollLastEntry();
@@ -139,6 +163,9 @@ final class RaftInvariants {
                     agree(termsBefore, position, log.get(index - 1).term(), "log matching (the term before)", name);
                 }
                 log.put(index, entry);
+                if (!entry.members().isEmpty() && index > membersIndex) {
+                    uncommittedLists.put(position, entry.members());
+                }
                 if (index <= commitIndex) {
                     checkCommitted(index, entry);
                 }

@@ -26,9 +26,6 @@ class RaftSimulationTest {
 
     private static final int FAULTS = 40;
 
-    /** Responses that were delayed may take 8 s to arrive, and requests that were lost 5 s to time out. */
-    private static final int ELECTION_TIMEOUTS_TO_RECOVER = 20;
-
     private long acknowledged;
     private long slowestRecovery;
 
@@ -118,7 +115,7 @@ class RaftSimulationTest {
     /** Every member takes a write and is ready, and all have the same last write and list of members. */
     private void awaitRecovery(SimulatedCluster cluster) {
         long began = cluster.loop.nanoTime();
-        Duration limit = RaftConfig.DEFAULT_ELECTION_TIMEOUT.multipliedBy(ELECTION_TIMEOUTS_TO_RECOVER);
+        Duration limit = RandomFaults.RECOVERY;
         Map<String, CompletableFuture<?>> writes = new HashMap<>();
         List<String> behind;
         do {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Brings faults and operators' commands to a {@link SimulatedCluster}. Faults end by themselves after a random time, so they
@@ -22,6 +23,9 @@ final class RandomFaults {
     /** Longer than a request may take, so that responses come both before and after its timeout. */
     private static final int LONGEST_MILLIS = 8_000;
 
+    /** After the faults, delayed responses may take 8 s to arrive, and lost requests 5 s to time out. */
+    static final Duration RECOVERY = RaftConfig.DEFAULT_ELECTION_TIMEOUT.multipliedBy(20);
+
     private final SimulatedCluster cluster;
     private final SimulatedClients clients;
     private final EventLoop loop;
@@ -31,7 +35,7 @@ final class RandomFaults {
     private boolean ended;
 
     private enum Fault {
-        ISOLATE, PARTITION, CUT_ONE_WAY, REORDER, LOSE, LOSE_RESPONSES, RESET, LATE_RESPONSES, PAUSE, SLOW_SYNC, KILL, RESTART, RESTART_MAJORITY, START_ALL, LOSE_DATA, SNAPSHOT, TRANSFER, GROW, PROMOTE, REMOVE, IDLE
+        ISOLATE, PARTITION, CUT_ONE_WAY, REORDER, LOSE, LOSE_RESPONSES, RESET, LATE_RESPONSES, PAUSE, SLOW_SYNC, KILL, RESTART, RESTART_MAJORITY, BARE_MAJORITY, START_ALL, LOSE_DATA, SNAPSHOT, TRANSFER, GROW, PROMOTE, REMOVE, IDLE
     }
 
     RandomFaults(SimulatedCluster cluster, SimulatedClients clients) {
@@ -86,6 +90,7 @@ final class RandomFaults {
                 cluster.running().forEach(cluster::kill);
                 cluster.invariants.members().stream().filter(name -> !name.equals(victim)).forEach(cluster::start);
             }
+            case BARE_MAJORITY -> leaveABareMajority(victim);
             case START_ALL -> startAll();
             case LOSE_DATA -> loseData(victim);
             case SNAPSHOT -> cluster.running().stream().filter(name -> name.equals(victim) || random.nextBoolean())
@@ -125,6 +130,28 @@ final class RandomFaults {
         cluster.invariants.members().stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
     }
 
+    /** Ends the other faults, and leaves as few members running as are a majority. They have to take a write. */
+    private void leaveABareMajority(String firstToGo) {
+        List<String> left = new ArrayList<>(cluster.invariants.members());
+        Collections.shuffle(left, random);
+        for (String name : Stream.concat(Stream.of(firstToGo), List.copyOf(left).stream()).toList()) {
+            if (left.remove(name) && !cluster.invariants.areAMajority(left)) {
+                left.add(name);
+            }
+        }
+        cluster.running().stream().filter(name -> !left.contains(name)).forEach(cluster::kill);
+        heal();
+        left.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
+        long end = loop.nanoTime() + RECOVERY.toNanos();
+        // A change that was under way may still make them a minority.
+        while (cluster.invariants.areAMajority(cluster.running())
+                && !cluster.succeeds(cluster.propose(pick(cluster.running()), "majority", "runs"))) {
+            if (loop.nanoTime() > end) {
+                throw new AssertionError("the majority " + cluster.running() + " takes no write");
+            }
+        }
+    }
+
     /** Raft survives a lost disk only while the others are a majority, so this happens in a healthy cluster, and alone. */
     private void loseData(String name) {
         if (!cluster.invariants.members().contains(name)) {
@@ -133,6 +160,7 @@ final class RandomFaults {
         // Once in a run: it takes long, and ends the other faults.
         kinds.removeIf(Fault.LOSE_DATA::equals);
         heal();
+        startAll();
         loop.run(Duration.ofMillis(2 * LONGEST_MILLIS));
         if (cluster.invariants.voters().size() >= 3 && cluster.invariants.members().contains(name)
                 && cluster.invariants.members().stream().allMatch(cluster::isRunning)) {
@@ -170,6 +198,7 @@ final class RandomFaults {
         ended = true;
         clients.setActive(false);
         heal();
+        startAll();
         loop.trace("the faults have ended");
     }
 
@@ -179,7 +208,6 @@ final class RandomFaults {
             cluster.member(name).process().pause(Duration.ZERO);
             cluster.member(name).process().syncTakes(Duration.ofMillis(1));
         }
-        startAll();
     }
 
     private void forAWhile(Runnable undo) {
