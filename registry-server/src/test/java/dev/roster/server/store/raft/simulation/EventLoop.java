@@ -20,7 +20,8 @@ public final class EventLoop {
 
     private static final long SOON_NANOS = 1_000_000;
 
-    private static EventLoop current;
+    /** The first one serves static initializers that run before any simulation. */
+    private static EventLoop current = new EventLoop(0);
 
     private final Random random;
 
