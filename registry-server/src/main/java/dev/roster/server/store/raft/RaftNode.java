@@ -293,7 +293,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     ReplicationState replication() {
-        return ReplicationState.of(raft);
+        return ReplicationState.of(raft, this::isReachable);
     }
 
     /** Asks for a vote now and then, if this member has joined by itself. */

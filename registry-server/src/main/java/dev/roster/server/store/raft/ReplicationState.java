@@ -4,6 +4,7 @@ import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader who leads as far as this member knows
  * @param leaderCommitIndex highest commit index that a leader has sent to this member
  * @param snapshotPieces how many pieces of snapshots this member has received
- * @param followers the other members if this one leads, without those that abstain: they do not report what they have
+ * @param followers the other members if this one leads, without those that are unreachable, and those that abstain and
+ *     so do not report what they have
  */
 record ReplicationState(@Nullable String leader, long term, long leaderCommitIndex, long commitIndex, long lastApplied,
         long snapshotPieces, Map<String, Follower> followers) {
@@ -26,12 +28,12 @@ record ReplicationState(@Nullable String leader, long term, long leaderCommitInd
     record Follower(long matchIndex, int snapshotOffset) {}
 
     /** Reads the state. Any thread may: the Raft thread is not waited for, since it may be what hangs. */
-    static ReplicationState of(DurableRaftContext raft) {
+    static ReplicationState of(DurableRaftContext raft, Predicate<MemberId> reachable) {
         Map<String, Follower> followers = new HashMap<>();
         if (raft.isLeader()) {
             for (RaftMemberContext other : raft.getCluster().getRemoteMemberStates()) {
                 MemberId id = other.getMember().memberId();
-                if (raft.counts(id)) {
+                if (reachable.test(id) && raft.counts(id)) {
                     followers.put(id.id(), new Follower(other.getMatchIndex(), other.getNextSnapshotOffset()));
                 }
             }

@@ -78,6 +78,19 @@ class ReplicationFaultsTest {
     }
 
     @Test
+    void aMemberThatIsDownIsUnreachableAndNotStalled(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String absent = cluster.followers().get(0);
+            cluster.kill(absent);
+            cluster.put(cluster.leader(), "key", "missed");
+
+            cluster.loop.run(StallWatch.STALLED_AFTER.multipliedBy(2));
+
+            assertThat(cluster.member(cluster.leader()).replicator().members()).noneMatch(MemberStatus::stalled);
+        });
+    }
+
+    @Test
     void aMemberThatCanCatchUpFromTheLogGetsNoSnapshot(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             String leader = cluster.leader();
