@@ -6,14 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Command lines of JVMs that start quickly and end with the test's JVM, for tests that supply all settings themselves. */
+/**
+ * Command lines of JVMs that start quickly and end with the test's JVM, for tests that supply all settings themselves.
+ */
 public final class JavaCommand {
 
     private static final Path JVM_OPTIONS = Path.of("..", "registry-server", "jvm.options");
 
     private JavaCommand() {}
 
-    /** Returns the command of a {@link RosterProcess} up to its first setting: the same jar and the same class cache. */
+    /**
+     * Returns the command of a {@link RosterProcess} up to its first setting: the same jar and the same class cache.
+     */
     public static List<String> ofServer() throws IOException {
         String[] options = Files.readAllLines(JVM_OPTIONS).stream().filter(line -> line.startsWith("-"))
                 .toArray(String[]::new);

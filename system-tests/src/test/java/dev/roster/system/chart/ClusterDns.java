@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The DNS server of a {@link TestBed}. Like CoreDNS with its cache, it repeats a response for {@link #TTL}, also "no such name". Unlike
- * CoreDNS it has one cache for all pods, and only A records, by UDP. Names are given without {@code .cluster.local}.
+ * The DNS server of a {@link TestBed}. Like CoreDNS with its cache, it repeats a response for {@link #TTL}, also "no
+ * such name". Unlike CoreDNS it has one cache for all pods, and only A records, by UDP. Names are given without
+ * {@code .cluster.local}.
  */
 final class ClusterDns implements AutoCloseable {
 
@@ -53,7 +54,9 @@ final class ClusterDns implements AutoCloseable {
         records.remove(name + DOMAIN);
     }
 
-    /** Reports a name as absent until it is {@linkplain #release released}, as a cache with a long time to live does. */
+    /**
+     * Reports a name as absent until it is {@linkplain #release released}, as a cache with a long time to live does.
+     */
     void withhold(String name) {
         withheld.add(name + DOMAIN);
     }

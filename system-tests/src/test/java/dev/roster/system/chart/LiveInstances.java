@@ -25,9 +25,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Instances on a {@link TestBed} that never stop: the two sample applications with the starter, and made-up ones whose heartbeats the
- * test sends. One counts as lost when a linearizable read lacks it or shows that it was not up
- * in between, or when a heartbeat finds it missing.
+ * Instances on a {@link TestBed} that never stop: the two sample applications with the starter, and made-up ones whose
+ * heartbeats the test sends. One counts as lost when a linearizable read lacks it or shows that it was not up in
+ * between, or when a heartbeat finds it missing.
  */
 final class LiveInstances implements AutoCloseable {
 
@@ -107,8 +107,9 @@ final class LiveInstances implements AutoCloseable {
     }
 
     /**
-     * Returns since when the application has its status, an empty string if it is not registered, and nothing if the read failed. The time
-     * of registration would not do: after a long outage the starter registers again although its instance is still there.
+     * Returns since when the application has its status, an empty string if it is not registered, and nothing if the
+     * read failed. The time of registration would not do: after a long outage the starter registers again although its
+     * instance is still there.
      */
     private static Optional<String> statusSince(String name, ServiceClient reader) {
         return reader.call("GET " + SERVICES + name + "?consistency=linearizable", "")
@@ -124,7 +125,10 @@ final class LiveInstances implements AutoCloseable {
         losses.add(what);
     }
 
-    /** Asserts that all are registered now, and that one application finds and calls the other. All members have to be ready. */
+    /**
+     * Asserts that all are registered now, and that one application finds and calls the other. All members have to be
+     * ready.
+     */
     void assertInService() {
         Pod member = bed.members().getFirst();
         assertThat(bed.require(member, "POST /api/v1/heartbeats", HEARTBEATS).path("missing")).isEmpty();

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod of a member on a {@link TestBed}, treated as a kubelet does: with the chart's startup, readiness and liveness probes, and a
- * restart with back-off when the container exits. Probes are plain HTTP, and a preStop hook can only be a sleep.
+ * The pod of a member on a {@link TestBed}, treated as a kubelet does: with the chart's startup, readiness and liveness
+ * probes, and a restart with back-off when the container exits. Probes are plain HTTP, and a preStop hook can only be a
+ * sleep.
  */
 final class Pod {
 
@@ -92,7 +93,9 @@ final class Pod {
         }
     }
 
-    /** Ends the container without a packet. The Service leads here until the readiness probe has failed often enough. */
+    /**
+     * Ends the container without a packet. The Service leads here until the readiness probe has failed often enough.
+     */
     void vanish() {
         sandbox.dropAllPackets();
         kill();

@@ -26,9 +26,10 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * The network of a {@link TestBed}: a bridge in a network namespace of its own, and a {@link Sandbox} for each pod. There is no link to
- * this machine's network and no default route, so no packet leaves it. The namespaces have no names: they live as long as a thread of
- * this JVM or a process that ends with it. So any number of networks can coexist, and a killed test leaves none behind.
+ * The network of a {@link TestBed}: a bridge in a network namespace of its own, and a {@link Sandbox} for each pod.
+ * There is no link to this machine's network and no default route, so no packet leaves it. The namespaces have no
+ * names: they live as long as a thread of this JVM or a process that ends with it. So any number of networks can
+ * coexist, and a killed test leaves none behind.
  */
 final class PodNetwork implements AutoCloseable {
 
@@ -40,7 +41,9 @@ final class PodNetwork implements AutoCloseable {
 
     private static final int CLONE_NEWNET = 0x40000000;
 
-    /** Lives in the bridge's namespace, and only creates sockets: a thread that it started would inherit the namespace. */
+    /**
+     * Lives in the bridge's namespace, and only creates sockets: a thread that it started would inherit the namespace.
+     */
     private final ExecutorService inside = Executors
             .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pod-network").factory());
     private final Path directory;

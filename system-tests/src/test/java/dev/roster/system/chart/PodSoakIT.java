@@ -26,9 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Applications and writers use a cluster on the {@link TestBed} under random faults, one at a time. Each round has every fault in a random
- * order, and grows the cluster to five members and shrinks it again. The first round is always completed, and the last one is cut short
- * after {@code roster.soak.seconds}. {@code roster.soak.seed} repeats the faults, and {@code roster.soak.faults} selects some of them.
+ * Applications and writers use a cluster on the {@link TestBed} under random faults, one at a time. Each round has
+ * every fault in a random order, and grows the cluster to five members and shrinks it again. The first round is always
+ * completed, and the last one is cut short after {@code roster.soak.seconds}. {@code roster.soak.seed} repeats the
+ * faults, and {@code roster.soak.faults} selects some of them.
  */
 @Tag("long")
 @Isolated
@@ -161,7 +162,8 @@ class PodSoakIT {
     }
 
     /**
-     * Writes are expected again when the Service leads to a majority. The time until then is judged as that from listening to ready.
+     * Writes are expected again when the Service leads to a majority. The time until then is judged as that from
+     * listening to ready.
      *
      * @return since when a majority listens
      */

@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A Helm release without a cluster: each revision is rendered with the secrets and the StatefulSet of the previous one in view. */
+/**
+ * A Helm release without a cluster: each revision is rendered with the secrets and the StatefulSet of the previous one
+ * in view.
+ */
 final class Release {
 
     private final String values;

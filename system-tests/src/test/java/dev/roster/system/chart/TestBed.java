@@ -36,20 +36,24 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the rendered chart the way Kubernetes would, with the chart's variables, arguments and certificates: each {@link Pod} has its own
- * {@linkplain PodNetwork network namespace} and a new address, and a {@linkplain ClusterDns DNS name} only while it has an address. The
- * test decides when pods go and come back. Needs root; {@code -Droster.server.jar} selects another server.
+ * Runs the rendered chart the way Kubernetes would, with the chart's variables, arguments and certificates: each
+ * {@link Pod} has its own {@linkplain PodNetwork network namespace} and a new address, and a
+ * {@linkplain ClusterDns DNS name} only while it has an address. The test decides when pods go and come back. Needs
+ * root; {@code -Droster.server.jar} selects another server.
  *
  * <p>It differs from Kubernetes in these ways:
  *
  * <ul>
- * <li>There is no API server, scheduler, network policy, resource limit or image. Volumes are folders, so their paths differ.
- * <li>To save CPU time, JVMs use only C1 and the serial collector, and servers use the class cache of the other system tests.
+ * <li>There is no API server, scheduler, network policy, resource limit or image. Volumes are folders, so their paths
+ * differ.
+ * <li>To save CPU time, JVMs use only C1 and the serial collector, and servers use the class cache of the other system
+ * tests.
  * <li>All pods are on one bridge. A vanished node drops all packets, while the address of a deleted pod fails in ARP.
- * <li>A vanished pod leaves the Service when its readiness probe has failed, and DNS at once. Kubernetes takes 40 to 50 s for the
- * first, and does the second only when the pod is deleted by force. Its volume keeps writes that were not synced.
- * <li>The Service is a DNAT rule in each client's pod, always with the chart's affinity by client address. The test itself calls the
- * {@link #endpoints} directly.
+ * <li>A vanished pod leaves the Service when its readiness probe has failed, and DNS at once. Kubernetes takes 40 to 50
+ * s for the first, and does the second only when the pod is deleted by force. Its volume keeps writes that were not
+ * synced.
+ * <li>The Service is a DNAT rule in each client's pod, always with the chart's affinity by client address. The test
+ * itself calls the {@link #endpoints} directly.
  * </ul>
  */
 final class TestBed implements AutoCloseable {
@@ -116,7 +120,10 @@ final class TestBed implements AutoCloseable {
         authorization = "Bearer " + issueToken("admin");
     }
 
-    /** Changes the number of members as {@code helm upgrade} and the StatefulSet controller do, and waits for the rollout. */
+    /**
+     * Changes the number of members as {@code helm upgrade} and the StatefulSet controller do, and waits for the
+     * rollout.
+     */
     void scale(int replicas) throws IOException, InterruptedException {
         int before = release.replicas();
         log("helm upgrade to " + replicas + " members");
@@ -139,7 +146,10 @@ final class TestBed implements AutoCloseable {
         addressReuse = probability;
     }
 
-    /** Creates the pod of a member that has none. Until then that member is as good as Pending: it has no address and no name. */
+    /**
+     * Creates the pod of a member that has none. Until then that member is as good as Pending: it has no address and no
+     * name.
+     */
     Pod start(int ordinal) {
         assertThat(members).doesNotContainKey(ordinal);
         try {
