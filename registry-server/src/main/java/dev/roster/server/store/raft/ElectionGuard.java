@@ -79,6 +79,13 @@ final class ElectionGuard {
             firstTermOfCandidacy = request.term();
         }
         if (!mayCampaign() || request.term() >= firstTermOfCandidacy + TERMS_OF_A_CANDIDACY) {
+            // Atomix gives up only when a majority has failed, and one other voter is none.
+            RaftRole candidate = raft.getRaftRole();
+            raft.getThreadContext().execute(() -> {
+                if (raft.getRaftRole() == candidate && candidate.role() == RaftServer.Role.CANDIDATE) {
+                    raft.transition(RaftServer.Role.FOLLOWER);
+                }
+            });
             return withdrawn();
         }
         Boundary last = lastEntry();

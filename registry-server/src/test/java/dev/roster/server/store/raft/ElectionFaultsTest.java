@@ -180,6 +180,25 @@ class ElectionFaultsTest {
     }
 
     @Test
+    void aCandidateAmongTwoVotersPollsAgain(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String candidate = cluster.followers().get(0);
+            cluster.change(new MembershipChange.Remove(cluster.followers().get(1)));
+            cluster.put(candidate, "key", "two voters");
+            DurableRaftContext raft = cluster.member(candidate).raft();
+            cluster.kill(leader);
+
+            raft.getThreadContext().execute(() -> raft.transition(RaftServer.Role.CANDIDATE));
+            cluster.loop.run(ofSeconds(10));
+            assertThat(raft.getRole()).isEqualTo(RaftServer.Role.FOLLOWER);
+
+            cluster.start(leader);
+            cluster.put(candidate, "key", "both run");
+        });
+    }
+
+    @Test
     void theTermDoesNotFallBehindTheLogWhenItsFileIsLost(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             String absent = cluster.followers().get(0);
