@@ -24,6 +24,7 @@ final class ActiveConfiguration {
 
     private final DurableRaftContext raft;
     private final ConfigurationLedger ledger;
+    private long termOfLastListReceived;
 
     ActiveConfiguration(DurableRaftContext raft, ConfigurationLedger ledger) {
         this.raft = raft;
@@ -66,6 +67,7 @@ final class ActiveConfiguration {
         ledger.outdatedFrom(Math.max(request.index(), raft.getLogWriter().getLastIndex()) + 1, request.term());
         keepInitialList();
         ledger.confirm(new Configuration(request.index(), request.term(), request.timestamp(), request.members()));
+        termOfLastListReceived = request.term();
         useLatest();
     }
 
@@ -87,9 +89,15 @@ final class ActiveConfiguration {
         }
     }
 
-    /** Drops the lists whose entries were cut off, but not one that the present leader has sent. */
+    /**
+     * Drops the lists whose entries were cut off, but not one that the present leader has sent. Until it has sent one, the lists
+     * that a snapshot stands for stay, since nothing would take their place.
+     */
     void cutAfter(long index) {
-        if (ledger.outdatedFrom(index + 1, raft.getTerm())) {
+        long kept = termOfLastListReceived == raft.getTerm()
+                ? index
+                : Math.max(index, raft.snapshots().boundary().index());
+        if (ledger.outdatedFrom(kept + 1, raft.getTerm())) {
             useLatest();
         }
     }

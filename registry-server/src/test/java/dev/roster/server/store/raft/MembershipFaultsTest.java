@@ -11,6 +11,9 @@ import dev.roster.server.store.raft.MembershipChange.Promote;
 import dev.roster.server.store.raft.MembershipChange.Remove;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -176,6 +179,36 @@ class MembershipFaultsTest {
             assertThat(cluster.member(absent).replicator().members()).extracting(MemberStatus::id)
                     .containsExactly("m1", "m2", "m3", "m4");
         });
+    }
+
+    /** Earlier versions left a short log beside a received snapshot, and did not note the term that last confirmed a list. */
+    @Test
+    void aMemberThatStartsWithASnapshotBeyondItsLogKeepsItsList(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            String absent = cluster.followers().get(0);
+            DurableRaftContext raft = cluster.member(absent).raft();
+            raft.setTerm(raft.getTerm() + 1);
+            cluster.kill(absent);
+            cluster.compactLeadersLog();
+            String snapshot = "roster-" + cluster.member(cluster.leader()).raft().snapshots().boundary().index()
+                    + ".snapshot";
+            copy(cluster.raftDirectory(cluster.leader()).resolve(snapshot),
+                    cluster.raftDirectory(absent).resolve(snapshot));
+            cluster.network.partition(List.of(absent));
+
+            cluster.start(absent);
+
+            assertThat(cluster.member(absent).replicator().members()).extracting(MemberStatus::id).contains("m4");
+        });
+    }
+
+    private static void copy(Path from, Path to) {
+        try {
+            Files.copy(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
