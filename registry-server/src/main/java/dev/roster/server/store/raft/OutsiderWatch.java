@@ -36,7 +36,7 @@ final class OutsiderWatch {
     private final FatalHandler fatal;
     private final Set<MemberId> same = ConcurrentHashMap.newKeySet();
     private final Set<MemberId> strangers = ConcurrentHashMap.newKeySet();
-    private long leaderSeen;
+    private volatile long leaderSeen;
     private volatile boolean stopped;
 
     /**
@@ -72,6 +72,11 @@ final class OutsiderWatch {
                 var _ = inquiry.ask(other).thenAccept(status -> heard(other, status));
             }
         }
+    }
+
+    /** Notes that this member takes part from now on, so that it cannot have heard a leader before. */
+    void admitted() {
+        leaderSeen = nanoTime.getAsLong();
     }
 
     /** Tells whether this member has been without a leader for longer than elections take; to be called about once a second. */

@@ -210,6 +210,7 @@ final class RaftNode implements AutoCloseable {
             raft.abstention().begin();
         }
         LOG.info("This member is a {} of cluster {}", outcome.role().name().toLowerCase(Locale.ROOT), cluster);
+        outsiders.admitted();
         admitted = outcome;
         scope.enter(cluster);
         return client.connect().thenCompose(connected -> outcome.role() == Bootstrap.Outcome.Role.LEARNER
