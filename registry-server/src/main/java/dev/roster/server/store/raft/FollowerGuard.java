@@ -41,10 +41,6 @@ final class FollowerGuard {
     }
 
     CompletableFuture<AppendResponse> onAppend(AppendRequest request) {
-        if (raft.isEnding()) {
-            // As silent as a member that has ended: the leader learns the rest by the end of the connection.
-            return new CompletableFuture<>();
-        }
         if (request.term() < raft.getTerm()) {
             return rejected();
         }
@@ -101,10 +97,15 @@ final class FollowerGuard {
         return raft.getRaftRole().onConfigure(request);
     }
 
-    /** A learner is promoted only when it has entries. One that has none was told by an outdated member that it is a learner. */
+    /**
+     * A learner is promoted only when it has entries, so one that has none was told by an outdated member that it is a learner.
+     * Earlier versions promote without that check. As one of two voters it must not abstain, and need not: the other has every
+     * committed entry.
+     */
     private boolean hasLostItsDataAsAVoter(ConfigureRequest request) {
         return !raft.hasData() && !raft.configuration().isVoter(raft.localMemberId())
-                && ActiveConfiguration.typeOf(raft.localMemberId(), request.members()) == RaftMember.Type.ACTIVE;
+                && ActiveConfiguration.typeOf(raft.localMemberId(), request.members()) == RaftMember.Type.ACTIVE
+                && request.members().stream().filter(member -> member.getType() == RaftMember.Type.ACTIVE).count() > 2;
     }
 
     CompletableFuture<InstallResponse> onInstall(InstallRequest request) {

@@ -88,6 +88,10 @@ final class GuardedProtocol extends RaftServerCommunicator {
      */
     @Override
     public CompletableFuture<JoinResponse> join(MemberId member, JoinRequest request) {
+        if (!request.member().memberId().equals(guards.join().raft().localMemberId())) {
+            // Forwarded for a member of an earlier version.
+            return wire.join(member, request);
+        }
         Collection<RaftMember> members = guards.join().raft().getCluster().getMembers();
         return CompletableFuture.completedFuture(members.contains(request.member())
                 ? JoinResponse.builder().withStatus(RaftResponse.Status.OK).withIndex(0).withTerm(0).withTime(1)
@@ -111,7 +115,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerAppendHandler(Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
-        super.registerAppendHandler(request -> onRaftThread(guard -> {
+        super.registerAppendHandler(request -> unlessEnding(guard -> {
             guard.election().heardLeaderOf(request.term());
             return guard.follower().onAppend(request);
         }));
@@ -119,12 +123,12 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerConfigureHandler(Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
-        super.registerConfigureHandler(request -> onRaftThread(guard -> guard.follower().onConfigure(request)));
+        super.registerConfigureHandler(request -> unlessEnding(guard -> guard.follower().onConfigure(request)));
     }
 
     @Override
     public void registerInstallHandler(Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
-        super.registerInstallHandler(request -> onRaftThread(guard -> guard.follower().onInstall(request)));
+        super.registerInstallHandler(request -> unlessEnding(guard -> guard.follower().onInstall(request)));
     }
 
     @Override
@@ -146,6 +150,11 @@ final class GuardedProtocol extends RaftServerCommunicator {
     public void registerCommandHandler(Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
         super.registerCommandHandler(request -> guards.thenCompose(
                 guard -> guard.transfer().commandsMayPass().thenCompose(ended -> handler.apply(request))));
+    }
+
+    /** A member that shuts down writes nothing more, and is silent: the leader learns the rest when the connection ends. */
+    private <T> CompletableFuture<T> unlessEnding(Function<Guards, CompletableFuture<T>> action) {
+        return onRaftThread(guard -> guard.raft().isEnding() ? new CompletableFuture<>() : action.apply(guard));
     }
 
     private <T> CompletableFuture<T> onRaftThread(Function<Guards, CompletableFuture<T>> action) {
