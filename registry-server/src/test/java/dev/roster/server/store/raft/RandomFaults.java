@@ -130,7 +130,7 @@ final class RandomFaults {
         cluster.invariants.members().stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
     }
 
-    /** Ends the other faults, and leaves as few members running as are a majority. They have to take a write. */
+    /** Ends the other faults, and leaves as few members running as are a majority, or restarts those. They have to take a write. */
     private void leaveABareMajority(String firstToGo) {
         List<String> left = new ArrayList<>(cluster.invariants.members());
         Collections.shuffle(left, random);
@@ -139,8 +139,14 @@ final class RandomFaults {
                 left.add(name);
             }
         }
-        cluster.running().stream().filter(name -> !left.contains(name)).forEach(cluster::kill);
+        boolean restart = random.nextBoolean();
+        cluster.running().stream().filter(name -> restart || !left.contains(name)).forEach(cluster::kill);
         heal();
+        if (restart) {
+            // While the first leader takes office.
+            loop.after(Duration.ofSeconds(3),
+                    network.reset(message -> message.isResponse() && message.is("append") && random.nextInt(3) == 0));
+        }
         left.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
         long end = loop.nanoTime() + RECOVERY.toNanos();
         // A change that was under way may still make them a minority.
