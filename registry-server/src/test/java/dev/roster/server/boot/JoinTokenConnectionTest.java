@@ -96,6 +96,8 @@ class JoinTokenConnectionTest {
 
         c.readBarrier().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(has(c, "k")).isTrue();
+        assertThat(Thread.getAllStackTraces().keySet()).as("it starts with the first task that a handshake delegates")
+                .extracting(Thread::getName).contains("roster-store-handshake");
     }
 
     @Test

@@ -34,6 +34,7 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
                     public void channelRegistered(ChannelHandlerContext context) throws Exception {
                         // Atomix has added its handlers by now.
                         context.pipeline().addLast(new SenderHeader());
+                        TlsHandshakes.offload(context.pipeline());
                         super.channelRegistered(context);
                     }
 

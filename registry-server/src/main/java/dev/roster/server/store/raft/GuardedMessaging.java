@@ -197,6 +197,7 @@ final class GuardedMessaging extends NettyMessagingService {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline().addLast(handshake).addLast(new SenderHeader());
+                        TlsHandshakes.offload(channel.pipeline());
                     }
                 });
     }

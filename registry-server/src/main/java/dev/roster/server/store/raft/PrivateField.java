@@ -2,7 +2,7 @@ package dev.roster.server.store.raft;
 
 import java.lang.reflect.Field;
 
-/** A private field of Atomix 3.1.12, whose transport has no extension points. */
+/** A private field of Atomix 3.1.12, whose transport has no extension points, or of a Netty handler that it creates. */
 final class PrivateField {
 
     private final Field field;
@@ -11,7 +11,7 @@ final class PrivateField {
         try {
             field = type.getDeclaredField(name);
         } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("this is not Atomix 3.1.12", e);
+            throw new IllegalStateException("this version of " + type.getName() + " has no field " + name, e);
         }
         field.setAccessible(true);
     }
