@@ -136,7 +136,12 @@ final class Bootstrap {
         } else if (cluster != null) {
             switch (status.asker()) {
                 case VOTER -> outcome.complete(new Outcome(cluster, Outcome.Role.VOTER, status.configuration()));
-                case LEARNER -> outcome.complete(new Outcome(cluster, Outcome.Role.LEARNER, status.configuration()));
+                case LEARNER -> {
+                    // An addition that is not committed may be rolled back, and then has to be asked for again.
+                    if (status.configuration() > 0) {
+                        outcome.complete(new Outcome(cluster, Outcome.Role.LEARNER, status.configuration()));
+                    }
+                }
                 case UNKNOWN -> {
                     isStranger = true;
                     stranger.accept(cluster, other);

@@ -27,6 +27,7 @@ import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     private volatile Appended lastBatch = new Appended(ReadIndex.UNKNOWN, 0);
     private final AtomicLong leaderCommitIndex = new AtomicLong();
     private final AtomicLong snapshotPieces = new AtomicLong();
+    private final AtomicBoolean leaderHeard = new AtomicBoolean();
     private long lastSegment;
     private boolean becomingLearner;
     private @Nullable MemberLog log;
@@ -212,6 +214,12 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     void noteLeaderCommitIndex(long index) {
         leaderCommitIndex.accumulateAndGet(index, Math::max);
+        leaderHeard.set(true);
+    }
+
+    /** Tells whether this member leads, or has heard a leader since the last call. A learner never forgets a silent one. */
+    boolean hasHeardLeader() {
+        return leaderHeard.getAndSet(false) || isLeader();
     }
 
     /** Returns how many pieces of snapshots leaders have sent since the start. For any thread. */
@@ -221,6 +229,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     void noteSnapshotPiece() {
         snapshotPieces.incrementAndGet();
+        leaderHeard.set(true);
     }
 
     /** Notes whether another member says that it has what it was sent, or abstains. */

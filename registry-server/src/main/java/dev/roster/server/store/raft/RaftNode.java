@@ -99,7 +99,7 @@ final class RaftNode implements AutoCloseable {
                 System::nanoTime);
         this.outsiders = new OutsiderWatch(inquiry, this::others, identity::id, identity.left(),
                 this::configurationIndex,
-                () -> raft.getLeader() != null, System::nanoTime, fatal);
+                raft::hasHeardLeader, System::nanoTime, fatal);
         this.snapshotWriter = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("roster-store-snapshot").factory());
         this.timer = Executors.newSingleThreadScheduledExecutor(

@@ -100,6 +100,36 @@ class MembershipFaultsTest {
     }
 
     @Test
+    void aMemberWhoseAdditionIsRolledBackAsksAgain(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String follower = cluster.followers().get(0);
+            cluster.network.lose(message -> message.concerns(leader) && !message.concerns("m4")
+                    || message.concerns("m4") && message.is("append"));
+            cluster.startJoining("m4");
+            cluster.put(follower, "key", "without the old leader");
+
+            cluster.network.heal();
+
+            cluster.await("m4 to vote", () -> cluster.invariants.voters().contains("m4"));
+        });
+    }
+
+    @Test
+    void aLearnerThatIsRemovedWhileItIsCutOffStops(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            cluster.network.partition(List.of("m4"));
+            cluster.change(new Remove("m4"));
+            cluster.loop.run(ofSeconds(6));
+
+            cluster.network.heal();
+
+            cluster.await("m4 to stop", () -> cluster.hasStoppedAsRemoved("m4"));
+        });
+    }
+
+    @Test
     void aListThatIsRolledBackAfterARestartStaysRolledBack(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             cluster.addLearner("m4");

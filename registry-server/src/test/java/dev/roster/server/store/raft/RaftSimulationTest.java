@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.simulation.Simulated;
+import io.atomix.protocols.raft.RaftServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,6 +102,12 @@ class RaftSimulationTest {
         }
         faults.end();
 
+        awaitRecovery(cluster);
+
+        // Or it waits, without taking part, until an admin adds it.
+        cluster.await("each process that is no member to join or stop", RandomFaults.RECOVERY,
+                () -> cluster.running().stream().allMatch(name -> cluster.invariants.members().contains(name)
+                        || cluster.member(name).raft().getRole() == RaftServer.Role.INACTIVE));
         awaitRecovery(cluster);
 
         List<String> members = cluster.invariants.members();
