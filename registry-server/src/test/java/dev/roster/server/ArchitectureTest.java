@@ -89,7 +89,8 @@ class ArchitectureTest {
         check(classes().that().resideInAPackage(in("store.raft..")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("store"), in("store.state"), in("store.codec"), in("store.raft.."),
                         "io.atomix..",
-                        "io.netty.channel..", "io.micrometer.core.."))
+                        "io.netty.bootstrap", "io.netty.buffer", "io.netty.channel..", "io.netty.handler.codec",
+                        "io.netty.handler.ssl", "io.netty.handler.timeout", "io.netty.util..", "io.micrometer.core.."))
                 .because("the engine is replaceable as long as it knows nothing of what is replicated"));
     }
 
