@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -150,12 +151,18 @@ final class RandomFaults {
         left.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
         long end = loop.nanoTime() + RECOVERY.toNanos();
         // A change that was under way may still make them a minority.
-        while (cluster.invariants.areAMajority(cluster.running())
-                && !cluster.succeeds(cluster.propose(pick(cluster.running()), "majority", "runs"))) {
+        while (cluster.invariants.areAMajority(cluster.running()) && !takesAWrite(pick(cluster.running()))) {
             if (loop.nanoTime() > end) {
                 throw new AssertionError("the majority " + cluster.running() + " takes no write");
             }
         }
+    }
+
+    /** A member that finds out meanwhile that it was removed stops, and never responds. */
+    private boolean takesAWrite(String name) {
+        CompletableFuture<?> write = cluster.propose(name, "majority", "runs");
+        cluster.await("the end of a write", () -> write.isDone() || !cluster.isRunning(name));
+        return write.isDone() && !write.isCompletedExceptionally();
     }
 
     /** Raft survives a lost disk only while the others are a majority, so this happens in a healthy cluster, and alone. */
