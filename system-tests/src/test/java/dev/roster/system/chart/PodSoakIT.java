@@ -103,6 +103,7 @@ class PodSoakIT {
             if (step % round.size() == 0) {
                 Collections.shuffle(round, random);
             }
+            // The time between two faults follows from the seed.
             Thread.sleep(Duration.ofSeconds(random.nextInt(2, 10)));
             inject(round.get(step % round.size()));
         }
@@ -157,6 +158,7 @@ class PodSoakIT {
     }
 
     private void startAfter(int seconds, int ordinal) throws InterruptedException {
+        // How long the pod is missing is part of the fault.
         Thread.sleep(Duration.ofSeconds(seconds));
         bed.start(ordinal);
     }
