@@ -21,8 +21,8 @@ import org.slf4j.event.Level;
 
 /**
  * Tells operators which members this one cannot reach, which are stalled, and that there is no leader: one line in the
- * log when it is so, one when it is over, and metrics. What lasts a moment only is passed over, and who comes and goes
- * is away until it stays.
+ * log when it is so, one when it is over, and metrics. Brief interruptions are ignored, and a flapping member
+ * counts as unreachable until it is stable.
  *
  * <p>Used by one thread; what metrics read may be read by any.
  */
