@@ -112,7 +112,8 @@ class ArchitectureTest {
     @ParameterizedTest
     @ValueSource(strings = {"security", "cluster"})
     void whatFeaturesStandOnKnowsThePublicStoreAlone(String part) {
-        check(classes().that().resideInAPackage(in(part + "..")).should().onlyDependOnClassesThat()
+        check(classes().that().resideInAPackage(in(part + "..")).and().resideOutsideOfPackage(in("cluster.bootstrap"))
+                .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in(part + ".."), in("argument"), in("store"), "io.micrometer.core.."))
                 .because("access and readiness are decided below every feature and every edge"));
     }
@@ -208,8 +209,8 @@ class ArchitectureTest {
 
     @Test
     void theMirrorJoinsZnodesWithTheRegistry() {
-        check(classes().that().resideInAPackage(in("mirror")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("mirror"), in("store"), in("argument"), in("security"),
+        check(classes().that().resideInAPackage(in("curator")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("curator"), in("store"), in("argument"), in("security"),
                         in("registry"), in("kv"), in("kv.znodes"), "io.micrometer.core..", "tools.jackson.."))
                 .because("features must not know one another, and edges must not follow the store"));
     }
@@ -233,9 +234,11 @@ class ArchitectureTest {
 
     @Test
     void backupsKnowTheClusterAndNoFeature() {
-        check(classes().that().resideInAPackage(in("backup")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("backup"), in("cluster"), in("store"), in("security"),
-                        "io.micrometer.core.."))
+        check(classes().that().resideInAnyPackage(in("backup"), in("backup.schedule")).should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        platformAnd(in("backup"), in("backup.schedule"), in("cluster"), in("store"), in("security"),
+                                "io.micrometer.core.."))
                 .because("a backup is the whole state, whatever it means and wherever it goes"));
         check(classes().that().resideInAPackage(in("backup.s3")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("backup.."), "javax.net.ssl..", "javax.xml.stream..",
@@ -265,9 +268,10 @@ class ArchitectureTest {
 
     @Test
     void outletsOfTheAuditLogKnowSecurityAlone() {
-        check(classes().that().resideInAPackage(in("outlet")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("outlet"), in("security"), in("security.audit"), "javax.net.ssl..",
-                        "tools.jackson..", "com.fasterxml.jackson.annotation..", "io.micrometer.core.."))
+        check(classes().that().resideInAPackage(in("audit.sink")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        platformAnd(in("audit.sink"), in("security"), in("security.audit"), "javax.net.ssl..",
+                                "tools.jackson..", "com.fasterxml.jackson.annotation..", "io.micrometer.core.."))
                 .because("what was done is told as it is, by whatever way, and nobody is asked for more"));
     }
 
@@ -284,9 +288,10 @@ class ArchitectureTest {
         DescribedPredicate<JavaClass> facts = describe("refusals of the store and what they carry",
                 type -> type.getPackageName().equals(in("store")) && (type.isAssignableTo(RuntimeException.class)
                         || Set.of("Revision", "LeaseId").contains(type.getSimpleName())));
-        check(classes().that().resideInAPackage(in("web..")).should()
+        check(classes().that().resideInAnyPackage(in("web.."), in("problem"), in("admission")).should()
                 .onlyDependOnClassesThat(
-                        resideInAnyPackage(platformAnd(in("web.."), in("argument"), in("security.."), in("heavy"),
+                        resideInAnyPackage(platformAnd(in("web.."), in("problem"), in("admission"), in("argument"),
+                                in("security.."), in("cpu"),
                                 "dev.roster.api..",
                                 "org.springframework..", "jakarta.servlet..", "com.github.benmanes.caffeine..",
                                 "tools.jackson..",
@@ -305,8 +310,8 @@ class ArchitectureTest {
 
     @Test
     void heavyWorkKnowsOfTheStoreOnlyHowToWait() {
-        check(classes().that().resideInAPackage(in("heavy")).should().onlyDependOnClassesThat(
-                resideInAnyPackage(platformAnd(in("heavy"), "io.micrometer.core..")).or(describe("threads that pause",
+        check(classes().that().resideInAPackage(in("cpu")).should().onlyDependOnClassesThat(
+                resideInAnyPackage(platformAnd(in("cpu"), "io.micrometer.core..")).or(describe("threads that pause",
                         type -> type.getFullName().equals(in("store.PausingThread")))))
                 .because("who may compute when is the same question whatever is computed"));
     }
@@ -364,13 +369,15 @@ class ArchitectureTest {
     void theGroundOfProtocolsKnowsNoneOfThemAndNoFeature() {
         check(classes().that().resideInAPackage(in("protocol")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in("protocol"), in("argument"), in("cluster"), in("security"), in("web"),
+                        platformAnd(in("protocol"), in("argument"), in("cluster"), in("security"), in("problem"),
+                                in("admission"),
                                 "io.micrometer.core.."))
                 .because("who gets in is decided alike for every protocol and every transport"));
         check(classes().that().resideInAPackage(in("protocol.port")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("protocol"), in("protocol.port"), in("security"), in("web"),
-                        "io.micrometer.core..",
-                        "io.grpc..", "io.netty..", "javax.net.ssl.."))
+                .resideInAnyPackage(
+                        platformAnd(in("protocol"), in("protocol.port"), in("security"), in("problem"), in("admission"),
+                                "io.micrometer.core..",
+                                "io.grpc..", "io.netty..", "javax.net.ssl.."))
                 .because("a port carries bytes, whatever they mean"));
     }
 
@@ -385,8 +392,9 @@ class ArchitectureTest {
     @Test
     void whatLiesBelowTheServletsKnowsNoFeatureAndNoEdgeKnowsIt() {
         check(classes().that().resideInAPackage(in("jetty")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("jetty"), in("web"), "org.eclipse.jetty..",
-                        "javax.net.ssl..", "io.micrometer.core.."))
+                .resideInAnyPackage(
+                        platformAnd(in("jetty"), in("web"), in("problem"), in("admission"), "org.eclipse.jetty..",
+                                "javax.net.ssl..", "io.micrometer.core.."))
                 .because("it carries requests, whatever they mean"));
         check(noClasses().that().resideOutsideOfPackages(in("jetty"), in("boot")).should().dependOnClassesThat()
                 .resideInAPackage(in("jetty")).because("no edge depends on which server carries it"));
@@ -412,10 +420,10 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cli", "discovery", "trust", "settings"})
+    @ValueSource(strings = {"cli", "cluster.bootstrap", "trust", "settings"})
     void onlyTheStartKnowsSettingsKeysAndCommands(String part) {
         check(noClasses().that()
-                .resideOutsideOfPackages(in("boot"), in("cli"), in("discovery"), in("trust"), in("settings"),
+                .resideOutsideOfPackages(in("boot"), in("cli"), in("cluster.bootstrap"), in("trust"), in("settings"),
                         in("doctor"))
                 .should()
                 .dependOnClassesThat().resideInAPackage(in(part + ".."))

@@ -2,10 +2,10 @@ package dev.roster.benchmarks.store;
 
 import dev.roster.benchmarks.measure.ResidentMemory;
 import dev.roster.benchmarks.measure.WorkDirectory;
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.Restoration;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.Restoration;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Txn;

@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
 import dev.roster.client.RosterClient;
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.dns.ServiceMirror;
 import dev.roster.server.agent.relay.Callers;
 import dev.roster.server.agent.relay.Listener;
@@ -15,7 +15,7 @@ import dev.roster.server.agent.services.DefinitionFolder;
 import dev.roster.server.agent.services.Registrations;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.dns.Askers;
+import dev.roster.server.protocol.dns.DnsClientLimits;
 import dev.roster.server.protocol.dns.Forwarders;
 import dev.roster.server.protocol.dns.NameServer;
 import dev.roster.server.protocol.dns.Zone;
@@ -91,7 +91,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     private final InstantSource clock = InstantSource.system();
     private final ThreadFactory threads = Thread.ofVirtual().name("agent-", 0).factory();
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final List<Troubled> watched = new CopyOnWriteArrayList<>();
+    private final List<FailureSource> watched = new CopyOnWriteArrayList<>();
 
     /** The one that was started last comes first. Guarded by this. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -115,7 +115,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         builder().run(
                 Stream.concat(Stream.of("--spring.main.web-application-type=none"), Arrays.stream(arguments).skip(1))
                         .toArray(String[]::new));
-        StartGarbage.dropSoon();
+        StartupMemoryTrim.dropSoon();
     }
 
     private static SpringApplicationBuilder builder() {
@@ -131,7 +131,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
             throw new StartRefusedException("The agent takes no argument without a name.",
                     "Give settings as --name=value; --help lists them.");
         }
-        AgentSurroundings host = new AgentSurroundings(properties);
+        AgentEnvironment host = new AgentEnvironment(properties);
         new JvmMemoryMetrics().bindTo(meters);
         new UptimeMetrics().bindTo(meters);
         Gauge.builder("roster.agent.troubles", () -> troubles().size()).description("What the agent's health lists")
@@ -142,7 +142,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         }
         String files = properties.files();
         if (files != null) {
-            render(host, AgentSurroundings.folder("files", files));
+            render(host, AgentEnvironment.folder("files", files));
         }
         if (properties.services() != null || properties.dockerSocket() != null) {
             register(host);
@@ -152,7 +152,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 properties.servers());
     }
 
-    private int serveApi(AgentSurroundings host) {
+    private int serveApi(AgentEnvironment host) {
         AnswerCache cache = start(host.cache("answers", meters));
         Servers servers = start(new Servers(properties.servers(), host.http(), clock, new Random(), threads, meters));
         Callers callers = new Callers(servers, cache, clock);
@@ -169,18 +169,18 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         }
     }
 
-    private void serveDns(AgentSurroundings host) {
+    private void serveDns(AgentEnvironment host) {
         ProtocolProperties protocols = ProtocolProperties.of(environment);
         DnsProperties dns = protocols.dns();
         ServiceMirror mirror = start(
                 new ServiceMirror(host.client("dns", dns.namespace()), dns.caller(), host.cache("dns", meters),
-                        () -> new Holder(host.ownAuthorization()), clock, meters));
+                        () -> new TokenIdentity(host.ownAuthorization()), clock, meters));
         InetAddress address = properties.address();
         Zone zone = new Zone(dns.rules(protocols.consul().datacenter()), mirror::snapshot,
                 () -> Optional.of(address).filter(own -> !own.isAnyLocalAddress()).map(InetAddress::getHostAddress),
                 ThreadLocalRandom::current);
         NameServer server = new NameServer(zone, Forwarders.at(dns.forwarderSockets()),
-                new Askers(dns.ranges(), dns.udpRate(), System::nanoTime),
+                new DnsClientLimits(dns.ranges(), dns.udpRate(), System::nanoTime),
                 failure -> log.debug("A query has failed", failure), meters);
         Connections connections = new Connections(MAX_DNS_CONNECTIONS, MAX_DNS_BYTES, meters);
         Ports ports = start(new Ports(connections, null, 1, new DefaultThreadFactory("dns", true)));
@@ -199,7 +199,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     }
 
     /** With a client of its own, since a file that fails holds back the acknowledgements of its stream. */
-    private void render(AgentSurroundings host, Path folder) {
+    private void render(AgentEnvironment host, Path folder) {
         RosterClient client = start(host.client("files", properties.namespace()));
         try {
             Renderer renderer = start(Renderer.start(folder, client, meters));
@@ -212,7 +212,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         }
     }
 
-    private void register(AgentSurroundings host) {
+    private void register(AgentEnvironment host) {
         Defaults defaults = new Defaults(new NamespaceName(properties.namespace()), host.host());
         log.info("The agent registers instances at {} (roster.agent.host)", defaults.host());
         RosterClient client = start(host.client("instances", properties.namespace()));
@@ -220,7 +220,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 new Registrations(client, InetAddress::getAllByName, System::nanoTime, threads, meters));
         String services = properties.services();
         if (services != null) {
-            DefinitionFolder folder = new DefinitionFolder(AgentSurroundings.folder("services", services), defaults,
+            DefinitionFolder folder = new DefinitionFolder(AgentEnvironment.folder("services", services), defaults,
                     registrations);
             watched.add(folder);
             start(new Ticker("agent-services", folder::look, DefinitionFolder.LOOK_EVERY));
@@ -242,7 +242,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
 
     private <T extends AutoCloseable> T start(T part) {
         started.push(part);
-        if (part instanceof Troubled troubled) {
+        if (part instanceof FailureSource troubled) {
             watched.add(troubled);
         }
         return part;

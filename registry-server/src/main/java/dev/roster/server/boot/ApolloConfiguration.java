@@ -8,9 +8,9 @@ import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.ClientUrls;
-import dev.roster.server.protocol.Gates;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.apollo.ApolloHandler;
 import dev.roster.server.protocol.apollo.Notifications;
@@ -48,14 +48,14 @@ class ApolloConfiguration {
     }
 
     @Bean
-    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, Gates gates) {
+    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates) {
         return new ApolloConfigs(store, secrets, keys, gates.of(Protocol.APOLLO).namespace());
     }
 
     @Bean
-    Routes apolloRoutes(Gates gates, ApolloConfigs configs, AccessKeys keys, ItemSignals signals,
+    Routes apolloRoutes(CallPipelines gates, ApolloConfigs configs, AccessKeys keys, ItemSignals signals,
             ClientUrls apolloClientUrls,
-            ClusterView cluster, HeavyWork heavy, InstantSource clock) {
+            ClusterView cluster, FairCpuExecutor heavy, InstantSource clock) {
         ThreadFactory readers = Thread.ofVirtual().name("apollo-poll").factory();
         Notifications notifications = new Notifications(configs, signals, task -> readers.newThread(task).start());
         return new Routes(Protocol.APOLLO, List.of(), Map.of("/", new ApolloHandler(gates.of(Protocol.APOLLO),

@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.audit.sink.AuditAppenders;
+import dev.roster.server.audit.sink.AuditFile;
+import dev.roster.server.audit.sink.SyslogSender;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.outlet.AuditFile;
-import dev.roster.server.outlet.AuditOutlets;
-import dev.roster.server.outlet.SyslogSender;
 import dev.roster.server.security.audit.AuditQueue;
 import dev.roster.server.security.audit.AuditSealer;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
@@ -51,9 +51,9 @@ class AuditConfiguration {
 
     /** Closed after everything that has something to tell. */
     @Bean
-    AuditOutlets auditOutlets(AuditWriter writer, RosterProperties properties, SslBundles bundles,
+    AuditAppenders auditOutlets(AuditWriter writer, RosterProperties properties, SslBundles bundles,
             MeterRegistry meters) {
-        AuditOutlets outlets = new AuditOutlets(writer, Duration.ofSeconds(1),
+        AuditAppenders outlets = new AuditAppenders(writer, Duration.ofSeconds(1),
                 Thread.ofPlatform().daemon().name("audit-outlet-", 0).factory(), meters);
         RosterProperties.JsonLines file = properties.audit().file();
         if (file != null) {

@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.Restoration;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.Restoration;
-import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;

@@ -6,12 +6,12 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Labels;
-import dev.roster.server.heavy.HeavyWork;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.config.Answers;
 import dev.roster.server.protocol.config.CipherKey;
 import dev.roster.server.protocol.config.ConfigServerHandler;
+import dev.roster.server.protocol.config.ResponseCache;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.settings.ConfigProperties;
 import dev.roster.server.settings.ProtocolProperties;
@@ -46,9 +46,10 @@ class ConfigServerConfiguration {
     }
 
     @Bean
-    Routes configServerRoutes(Gates gates, ConfigEnvironments environments, ClusterView cluster, HeavyWork heavy,
+    Routes configServerRoutes(CallPipelines gates, ConfigEnvironments environments, ClusterView cluster,
+            FairCpuExecutor heavy,
             MeterRegistry meters, InstantSource clock) {
-        Answers answers = new Answers(environments, () -> cluster.state().caughtUp(), heavy, meters);
+        ResponseCache answers = new ResponseCache(environments, () -> cluster.state().caughtUp(), heavy, meters);
         return new Routes(Protocol.CONFIG, List.of(),
                 Map.of("/", new ConfigServerHandler(gates.of(Protocol.CONFIG), answers, key, clock)));
     }

@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;

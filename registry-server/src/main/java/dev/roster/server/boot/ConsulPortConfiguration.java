@@ -2,7 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Queries;
@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 class ConsulPortConfiguration {
 
     @Bean
-    Router consulRouter(Gates gates, ProtocolProperties protocols) {
+    Router consulRouter(CallPipelines gates, ProtocolProperties protocols) {
         return new Router(gates.of(Protocol.CONSUL), protocols.consul().datacenter());
     }
 

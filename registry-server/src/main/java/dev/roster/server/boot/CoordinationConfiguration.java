@@ -2,13 +2,13 @@ package dev.roster.server.boot;
 
 import dev.roster.server.coordination.Barriers;
 import dev.roster.server.coordination.ClaimDirectory;
+import dev.roster.server.coordination.ClaimWaiters;
 import dev.roster.server.coordination.Claims;
-import dev.roster.server.coordination.CoordinationCensus;
+import dev.roster.server.coordination.CoordinationCounts;
 import dev.roster.server.coordination.Counters;
 import dev.roster.server.coordination.Queues;
 import dev.roster.server.coordination.Semaphores;
 import dev.roster.server.coordination.Sessions;
-import dev.roster.server.coordination.WaitingRoom;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,13 +28,13 @@ class CoordinationConfiguration {
     }
 
     @Bean
-    WaitingRoom waitingRoom(Store store, Reauthorization reauthorization, MeterRegistry meters) {
-        return new WaitingRoom(store, reauthorization, System::nanoTime, meters);
+    ClaimWaiters waitingRoom(Store store, Reauthorization reauthorization, MeterRegistry meters) {
+        return new ClaimWaiters(store, reauthorization, System::nanoTime, meters);
     }
 
     /** Before the web server, which would wait for them. */
     @Bean
-    SmartLifecycle waitingRoomDoor(WaitingRoom room) {
+    SmartLifecycle waitingRoomDoor(ClaimWaiters room) {
         return new SmartLifecycle() {
             @Override
             public void start() {
@@ -54,7 +54,7 @@ class CoordinationConfiguration {
     }
 
     @Bean
-    Claims claims(Store store, Sessions sessions, WaitingRoom room, InstantSource clock, MeterRegistry meters) {
+    Claims claims(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         return new Claims(store, sessions, room, clock, meters);
     }
 
@@ -74,17 +74,17 @@ class CoordinationConfiguration {
     }
 
     @Bean
-    Queues queues(Store store, Sessions sessions, WaitingRoom room, InstantSource clock) {
+    Queues queues(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock) {
         return new Queues(store, sessions, room, clock);
     }
 
     @Bean
-    Barriers barriers(Store store, Sessions sessions, WaitingRoom room, InstantSource clock, MeterRegistry meters) {
+    Barriers barriers(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         return new Barriers(store, sessions, room, clock, meters);
     }
 
     @Bean
-    CoordinationCensus coordinationCensus(Store store, MeterRegistry meters) {
-        return new CoordinationCensus(store, meters);
+    CoordinationCounts coordinationCensus(Store store, MeterRegistry meters) {
+        return new CoordinationCounts(store, meters);
     }
 }

@@ -23,15 +23,15 @@ import org.springframework.context.annotation.Configuration;
 class DeploymentConfiguration {
 
     @Bean
-    Readmission readmission(RosterProperties properties, DeploymentProperties deployment, DataDirectory data) {
-        return Readmission.open(data.path(), properties.cluster().joinsByItself() ? deployment.podUid() : null);
+    MemberRejoin readmission(RosterProperties properties, DeploymentProperties deployment, DataDirectory data) {
+        return MemberRejoin.open(data.path(), properties.cluster().joinsByItself() ? deployment.podUid() : null);
     }
 
     /** A master key of its own is retired only when others come: until then an earlier release, which knows no other, can go on. */
     @Bean
     @ConditionalOnBooleanProperty("roster.cluster.joins-by-itself")
     Ticker deploymentTicker(RosterProperties properties, DataDirectory data, ClusterView cluster,
-            Readmission readmission, KeyRotation rotation, AuditLog audit) {
+            MemberRejoin readmission, KeyRotation rotation, AuditLog audit) {
         MemberChangeAudit changes = new MemberChangeAudit(audit);
         Set<String> own = MasterKeys.madeAlone(properties, data.path()).stream().map(MasterKey::id)
                 .collect(Collectors.toSet());

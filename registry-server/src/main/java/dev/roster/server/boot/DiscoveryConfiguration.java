@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.discovery.UrlDiscovery;
+import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.settings.DiscoveryProperties;
 import dev.roster.server.settings.StartRefusedException;
 import javax.net.ssl.SSLContext;

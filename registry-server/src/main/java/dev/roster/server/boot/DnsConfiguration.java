@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.dns.Askers;
+import dev.roster.server.protocol.dns.DnsClientLimits;
 import dev.roster.server.protocol.dns.Forwarders;
 import dev.roster.server.protocol.dns.NameServer;
 import dev.roster.server.protocol.dns.Zone;
@@ -39,12 +39,12 @@ class DnsConfiguration {
     }
 
     @Bean
-    Routes dnsRoutes(Zone zone, ProtocolProperties properties, Gates gates, MeterRegistry meters) {
+    Routes dnsRoutes(Zone zone, ProtocolProperties properties, CallPipelines gates, MeterRegistry meters) {
         DnsProperties dns = properties.dns();
         log.info("DNS answers only {} (roster.protocol.dns.networks)",
                 dns.networks().isEmpty() ? "loopback" : String.join(", ", dns.networks()));
         return new NameServer(zone, Forwarders.at(dns.forwarderSockets()),
-                new Askers(dns.ranges(), dns.udpRate(), System::nanoTime),
+                new DnsClientLimits(dns.ranges(), dns.udpRate(), System::nanoTime),
                 gates.of(Protocol.DNS)::problem, meters).routes();
     }
 }

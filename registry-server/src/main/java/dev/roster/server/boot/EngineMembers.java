@@ -24,9 +24,9 @@ final class EngineMembers implements Members {
     private static final Duration LEAVING = Duration.ofSeconds(40);
 
     private final AtomixReplicator engine;
-    private final Departure departure;
+    private final GracefulLeave departure;
 
-    EngineMembers(AtomixReplicator engine, Departure departure) {
+    EngineMembers(AtomixReplicator engine, GracefulLeave departure) {
         this.engine = engine;
         this.departure = departure;
     }
@@ -65,7 +65,7 @@ final class EngineMembers implements Members {
     private void haveLeave(String member) {
         String refusal;
         try {
-            refusal = new String(Outcome.await(engine.askPeer(member, Departure.SUBJECT, new byte[0], LEAVING)),
+            refusal = new String(Outcome.await(engine.askPeer(member, GracefulLeave.SUBJECT, new byte[0], LEAVING)),
                     StandardCharsets.UTF_8);
         } catch (StoreUnavailableException e) {
             log.debug("{} did not leave by itself: it is of an older version, or has died", member, e);

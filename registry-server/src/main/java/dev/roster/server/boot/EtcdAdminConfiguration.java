@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
@@ -9,8 +9,8 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.ClientUrls;
-import dev.roster.server.protocol.Gates;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
@@ -57,7 +57,7 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    EtcdRoles etcdRoles(Gates gates, Groups groups, Grants grants, ReadFence fence) {
+    EtcdRoles etcdRoles(CallPipelines gates, Groups groups, Grants grants, ReadFence fence) {
         return new EtcdRoles(gates.of(Protocol.ETCD).namespace(), groups, grants, fence);
     }
 
@@ -79,7 +79,8 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    EtcdService etcdMaintenanceService(Gates gates, ClusterView cluster, UsageSurvey survey, Keys keys, KeyQuota quota,
+    EtcdService etcdMaintenanceService(CallPipelines gates, ClusterView cluster, UsageSurvey survey, Keys keys,
+            KeyQuota quota,
             Headers headers) {
         return new MaintenanceService(cluster, survey, new Alarms(cluster, survey, quota::isFull), keys,
                 Tree.keys(gates.of(Protocol.ETCD).namespace()), headers);

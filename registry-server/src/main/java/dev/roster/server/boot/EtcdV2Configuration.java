@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.kv.nodes.NodeTree;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.kv.etcd2.NodeTree;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Configuration;
 class EtcdV2Configuration {
 
     @Bean
-    EtcdV2 etcdV2(Gates gates, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
+    EtcdV2 etcdV2(CallPipelines gates, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
             EtcdRoles roles, InstantSource clock) {
         return new EtcdV2(gates.of(Protocol.ETCD), tree, cluster, members, users, roles, clock);
     }

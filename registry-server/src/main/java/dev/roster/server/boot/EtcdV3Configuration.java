@@ -6,8 +6,8 @@ import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyWatches;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.EtcdV3;
@@ -27,10 +27,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.ETCD)
 class EtcdV3Configuration {
-    private final Gate gate;
+    private final CallPipeline gate;
     private final Tree tree;
 
-    EtcdV3Configuration(Gates gates) {
+    EtcdV3Configuration(CallPipelines gates) {
         this.gate = gates.of(Protocol.ETCD);
         this.tree = Tree.keys(gate.namespace());
     }

@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.eureka.Eureka;
 import dev.roster.server.protocol.port.Routes;
@@ -30,10 +30,10 @@ class EurekaConfiguration {
     private static final int IDLE_SECONDS = 60;
 
     @Bean
-    Routes eurekaRoutes(Gates gates, ServiceCatalog catalog, RegistryIndexes indexes, ClusterView cluster,
+    Routes eurekaRoutes(CallPipelines gates, ServiceCatalog catalog, RegistryIndexes indexes, ClusterView cluster,
             InstantSource clock,
             MeterRegistry meters) {
-        Gate gate = gates.of(Protocol.EUREKA);
+        CallPipeline gate = gates.of(Protocol.EUREKA);
         Eureka eureka = new Eureka(gate, catalog, indexes.of(gate.namespace()), cluster,
                 new Eureka.Lanes(lane("eureka-full-fetches"), lane("eureka-reads")), clock, meters);
         return new Routes(Protocol.EUREKA, List.of(), Map.of("/eureka", eureka));

@@ -5,10 +5,10 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.federation.ChangeExport;
-import dev.roster.server.federation.Contacts;
 import dev.roster.server.federation.Failover;
 import dev.roster.server.federation.FederationReport;
 import dev.roster.server.federation.HttpRemote;
+import dev.roster.server.federation.LastContacts;
 import dev.roster.server.federation.Link;
 import dev.roster.server.federation.LinkWatch;
 import dev.roster.server.federation.Promotion;
@@ -54,18 +54,18 @@ class FederationConfiguration {
     }
 
     @Bean
-    Contacts contacts(Peers peers) {
-        return new Contacts(peers, System::nanoTime);
+    LastContacts contacts(Peers peers) {
+        return new LastContacts(peers, System::nanoTime);
     }
 
     @Bean
     ChangeExport changeExport(Store store, Topology topology, ClusterView cluster, Reauthorization reauthorization,
-            Contacts contacts) {
+            LastContacts contacts) {
         return new ChangeExport(store, topology, () -> cluster.state().cluster(), reauthorization, contacts, PATIENCE);
     }
 
     @Bean
-    LinkWatch linkWatch(Store store, Topology topology, Contacts contacts, InstantSource clock) {
+    LinkWatch linkWatch(Store store, Topology topology, LastContacts contacts, InstantSource clock) {
         return new LinkWatch(store, topology, contacts, clock);
     }
 
@@ -77,7 +77,7 @@ class FederationConfiguration {
     /** Without settings, too, two loops run: the leader removes what earlier settings have left in the store. */
     @Bean
     Loops federationLoops(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
-            Contacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
+            LastContacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
             SecureRandom random) {
         BooleanSupplier writes = () -> !DataVersion.FEDERATION.isAfter(store.dataVersion()) && leads(cluster.state());
         Lock turn = new ReentrantLock(true);

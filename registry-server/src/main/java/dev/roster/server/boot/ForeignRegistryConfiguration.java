@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
@@ -44,6 +44,7 @@ class ForeignRegistryConfiguration {
     @Bean
     @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.NACOS})
     Ticker earlyAgreementTicker(Store store, ClusterView cluster) {
-        return new Ticker("early-agreement-ticker", new EarlyAgreement(store, () -> cluster.state().isReady()), PAUSE);
+        return new Ticker("early-agreement-ticker", new EarlyVersionAgreement(store, () -> cluster.state().isReady()),
+                PAUSE);
     }
 }

@@ -2,9 +2,9 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.curator.DiscoveryMirror;
+import dev.roster.server.curator.DiscoveryRoots;
 import dev.roster.server.kv.znodes.Znodes;
-import dev.roster.server.mirror.DiscoveryMirror;
-import dev.roster.server.mirror.DiscoveryRoots;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.store.Store;

@@ -5,7 +5,7 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
-import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.config.ConfigCalls;
@@ -22,7 +22,7 @@ class NacosConfigConfiguration {
 
     @Bean
     Calls nacosConfigCalls(Store store, ConfigReleases releases, ConfigSecrets secrets, ItemSignals signals,
-            HeavyWork heavy, MeterRegistry meters) {
+            FairCpuExecutor heavy, MeterRegistry meters) {
         NacosItems items = new NacosItems(store, secrets);
         ThreadFactory readers = Thread.ofVirtual().name("nacos-config").factory();
         return new ConfigCalls(items, new NacosPublisher(releases, items), signals, heavy,

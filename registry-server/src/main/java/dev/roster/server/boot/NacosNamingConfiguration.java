@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.feed.Namespaces;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.NamespaceEndpoints;
@@ -43,7 +43,7 @@ class NacosNamingConfiguration {
     }
 
     @Bean
-    Registrants nacosRegistrants(ServiceCatalog catalog, Gates gates, MeterRegistry meters) {
+    Registrants nacosRegistrants(ServiceCatalog catalog, CallPipelines gates, MeterRegistry meters) {
         return new Registrants(catalog, gates.of(Protocol.NACOS), Thread::startVirtualThread, meters);
     }
 

@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.GrpcServices;
@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Configuration;
 class NacosPortConfiguration {
 
     @Bean
-    Tenants nacosTenants(Gates gates, ProtocolProperties protocols) {
+    Tenants nacosTenants(CallPipelines gates, ProtocolProperties protocols) {
         return new Tenants(gates.of(Protocol.NACOS).namespace(), protocols.nacos().anonymousTenants());
     }
 
@@ -37,7 +37,7 @@ class NacosPortConfiguration {
     }
 
     @Bean
-    GrpcServices nacosGrpcServices(Gates gates, Tenants tenants, List<Calls> parts, ClusterView cluster,
+    GrpcServices nacosGrpcServices(CallPipelines gates, Tenants tenants, List<Calls> parts, ClusterView cluster,
             SecureRandom random) {
         return new GrpcServices(gates.of(Protocol.NACOS), tenants, parts, () -> cluster.state().caughtUp(), random);
     }
@@ -49,8 +49,8 @@ class NacosPortConfiguration {
     }
 
     @Bean
-    Routes nacosRoutes(Gates gates, Tenants tenants, List<Calls> parts, GrpcServices grpc) {
-        Gate gate = gates.of(Protocol.NACOS);
+    Routes nacosRoutes(CallPipelines gates, Tenants tenants, List<Calls> parts, GrpcServices grpc) {
+        CallPipeline gate = gates.of(Protocol.NACOS);
         return new Routes(Protocol.NACOS, grpc.definitions(), Map.of(OpenApi.ROOT, new OpenApi(gate, tenants, parts)));
     }
 

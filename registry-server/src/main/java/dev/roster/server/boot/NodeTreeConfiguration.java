@@ -5,7 +5,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
-import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;

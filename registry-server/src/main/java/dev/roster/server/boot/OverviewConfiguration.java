@@ -5,8 +5,8 @@ import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.coordination.ClaimDirectory;
+import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.Search;
-import dev.roster.server.overview.Situations;
 import dev.roster.server.overview.Timeline;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
@@ -25,10 +25,11 @@ class OverviewConfiguration {
     }
 
     @Bean
-    Situations situations(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
+    NamespaceSummaries situations(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
             GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
             InstantSource clock) {
-        return new Situations(store, survey, items, changeSets, grayReleases, claims, emergencies, hosts, clock);
+        return new NamespaceSummaries(store, survey, items, changeSets, grayReleases, claims, emergencies, hosts,
+                clock);
     }
 
     @Bean

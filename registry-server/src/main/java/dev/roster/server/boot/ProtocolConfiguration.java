@@ -1,10 +1,15 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.CatchUp;
+import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.protocol.Gates;
-import dev.roster.server.protocol.KnownCallers;
-import dev.roster.server.protocol.LastingCalls;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.CallPipelines;
+import dev.roster.server.protocol.CallerCache;
+import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.ProtocolAudit;
 import dev.roster.server.protocol.TicketKeys;
@@ -21,11 +26,6 @@ import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.trust.ServerCertificate;
-import dev.roster.server.web.BodyBudget;
-import dev.roster.server.web.CatchUp;
-import dev.roster.server.web.ConcurrencyLimits;
-import dev.roster.server.web.ProblemTable;
-import dev.roster.server.web.RevisionSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.security.SecureRandom;
@@ -56,14 +56,14 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    KnownCallers knownCallers(Tickets tickets, Authenticator authenticator, ProtocolProperties properties,
+    CallerCache knownCallers(Tickets tickets, Authenticator authenticator, ProtocolProperties properties,
             RevisionSource revisions) {
-        return new KnownCallers(tickets.over(authenticator), properties.anonymous(), revisions);
+        return new CallerCache(tickets.over(authenticator), properties.anonymous(), revisions);
     }
 
     @Bean
-    LastingCalls lastingCalls(RosterProperties properties, Reauthorization reauthorization, MeterRegistry meters) {
-        return new LastingCalls(properties.watch().maxStreams(), reauthorization, meters);
+    OpenStreams lastingCalls(RosterProperties properties, Reauthorization reauthorization, MeterRegistry meters) {
+        return new OpenStreams(properties.watch().maxStreams(), reauthorization, meters);
     }
 
     @Bean
@@ -78,21 +78,22 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Gates gates(ProtocolProperties properties, KnownCallers callers, ConcurrencyLimits concurrency, BodyBudget bodies,
-            LastingCalls lasting,
+    CallPipelines gates(ProtocolProperties properties, CallerCache callers, ConcurrencyLimits concurrency,
+            BodyBudget bodies,
+            OpenStreams lasting,
             ProtocolAudit audit, TokenUses uses,
             ProblemTable problems, CatchUp catchUp, MeterRegistry meters) {
         Map<Protocol, NamespaceName> namespaces = new EnumMap<>(Protocol.class);
         properties.protocols()
                 .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
-        return new Gates(namespaces,
-                new Gates.Parts(callers, concurrency, bodies, lasting, audit, uses, problems, catchUp,
+        return new CallPipelines(namespaces,
+                new CallPipelines.Parts(callers, concurrency, bodies, lasting, audit, uses, problems, catchUp,
                         Thread::startVirtualThread,
                         meters));
     }
 
     @Bean
-    Ticker gateTicker(Gates gates) {
+    Ticker gateTicker(CallPipelines gates) {
         return new Ticker("gate-ticker", gates::review, Duration.ofSeconds(1));
     }
 
@@ -117,7 +118,7 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    ProtocolPorts protocolPorts(Ports ports, LastingCalls lasting, List<Routes> routes, ProtocolProperties properties,
+    ProtocolPorts protocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes, ProtocolProperties properties,
             RosterProperties roster,
             ServerProperties server, Environment environment) {
         return new ProtocolPorts(ports, lasting, routes, ProtocolPorts.addresses(properties, server.getAddress(),

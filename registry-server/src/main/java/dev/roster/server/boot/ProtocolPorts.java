@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.protocol.LastingCalls;
+import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
@@ -36,12 +36,12 @@ final class ProtocolPorts implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
     private final Ports ports;
-    private final LastingCalls lasting;
+    private final OpenStreams lasting;
     private final List<Routes> routes;
     private final Map<Protocol, Ports.Address> addresses;
     private volatile boolean running;
 
-    ProtocolPorts(Ports ports, LastingCalls lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
+    ProtocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
         this.ports = ports;
         this.lasting = lasting;
         this.routes = routes;

@@ -8,9 +8,9 @@ import dev.roster.server.identity.DirectorySettings.Search;
 import dev.roster.server.identity.GroupNames;
 import dev.roster.server.identity.Issuer;
 import dev.roster.server.identity.LdapDirectory;
-import dev.roster.server.identity.People;
 import dev.roster.server.identity.TokenProvider;
-import dev.roster.server.identity.Workloads;
+import dev.roster.server.identity.UserTokens;
+import dev.roster.server.identity.WorkloadTokens;
 import dev.roster.server.security.Directory;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
@@ -56,7 +56,8 @@ class ProviderConfiguration {
                     Set.copyOf(properties.audience()), properties.keysUri(),
                     trust("roster.security.oidc.ssl-bundle", properties.sslBundle(), bundles), null);
             return new TokenProvider(issuer,
-                    new People(properties.nameClaim(), properties.groupsClaim(), GroupNames.of(properties.groups())),
+                    new UserTokens(properties.nameClaim(), properties.groupsClaim(),
+                            GroupNames.of(properties.groups())),
                     clock, meters);
         }
 
@@ -79,7 +80,8 @@ class ProviderConfiguration {
                     trust("roster.security.kubernetes.ssl-bundle", properties.sslBundle(), bundles),
                     properties.tokenFile());
             return new TokenProvider(issuer,
-                    new Workloads(properties.applications(), namespaces(properties.secretNamespaces())), clock, meters);
+                    new WorkloadTokens(properties.applications(), namespaces(properties.secretNamespaces())), clock,
+                    meters);
         }
 
         @Bean

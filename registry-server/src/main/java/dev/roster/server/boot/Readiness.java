@@ -18,9 +18,9 @@ final class Readiness {
     private final ClusterView cluster;
     private final BooleanSupplier hasAdmin;
     private final DeployedRevision deployed;
-    private final WriteRoom room;
+    private final WriteReadiness room;
 
-    Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteRoom room) {
+    Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room) {
         this.cluster = cluster;
         this.hasAdmin = hasAdmin;
         this.deployed = deployed;

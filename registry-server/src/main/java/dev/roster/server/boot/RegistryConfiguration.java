@@ -1,30 +1,30 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
+import dev.roster.server.registry.ExpiredCheckReports;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceHistory;
 import dev.roster.server.registry.InstanceStates;
-import dev.roster.server.registry.LapsedReports;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
-import dev.roster.server.registry.RegistryCensus;
+import dev.roster.server.registry.RegistryCounts;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
-import dev.roster.server.registry.check.CheckKeeper;
+import dev.roster.server.registry.check.CheckEvaluator;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
-import dev.roster.server.subscriber.Audience;
+import dev.roster.server.subscriber.ClusterSubscribers;
 import dev.roster.server.subscriber.Dependencies;
-import dev.roster.server.subscriber.Followers;
+import dev.roster.server.subscriber.SubscriberCounts;
 import dev.roster.server.subscriber.Subscribers;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
@@ -67,13 +67,13 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Audience audience(Subscribers subscribers, Peers peers, Store store, Reauthorization reauthorization) {
-        return new Audience(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep);
+    ClusterSubscribers audience(Subscribers subscribers, Peers peers, Store store, Reauthorization reauthorization) {
+        return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep);
     }
 
     @Bean
-    Followers followers(Subscribers subscribers, Peers peers) {
-        return new Followers(subscribers, peers);
+    SubscriberCounts followers(Subscribers subscribers, Peers peers) {
+        return new SubscriberCounts(subscribers, peers);
     }
 
     @Bean
@@ -108,14 +108,15 @@ class RegistryConfiguration {
     }
 
     @Bean
-    CheckKeeper checkKeeper(Store store, InstanceHealth health, RosterProperties properties, InstantSource clock,
+    CheckEvaluator checkKeeper(Store store, InstanceHealth health, RosterProperties properties, InstantSource clock,
             SecureRandom random, @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
-        return new CheckKeeper(store, health, properties.cluster().member(), clock, System::nanoTime, random, executor,
+        return new CheckEvaluator(store, health, properties.cluster().member(), clock, System::nanoTime, random,
+                executor,
                 meters, properties.check().policy());
     }
 
     @Bean
-    Ticker checkTicker(CheckKeeper keeper, RestoreSeed seed) {
+    Ticker checkTicker(CheckEvaluator keeper, RestoreSeed seed) {
         return new Ticker("check-ticker", () -> {
             // A backup goes into an empty store, and to judge checks is to write.
             if (seed.isSettled()) {
@@ -125,13 +126,13 @@ class RegistryConfiguration {
     }
 
     @Bean
-    LapsedReports lapsedReports(Store store, InstanceHealth health, ClusterView cluster, CheckKeeper keeper) {
-        return new LapsedReports(store, health, () -> cluster.state().member().equals(cluster.state().leader()),
+    ExpiredCheckReports lapsedReports(Store store, InstanceHealth health, ClusterView cluster, CheckEvaluator keeper) {
+        return new ExpiredCheckReports(store, health, () -> cluster.state().member().equals(cluster.state().leader()),
                 keeper::countExpired);
     }
 
     @Bean
-    Ticker lapseTicker(LapsedReports reports) {
+    Ticker lapseTicker(ExpiredCheckReports reports) {
         return new Ticker("lapse-ticker", reports::tick, Duration.ofMillis(100));
     }
 
@@ -166,13 +167,13 @@ class RegistryConfiguration {
     }
 
     @Bean
-    RegistryCensus registryCensus(Store store, MeterRegistry meters) {
-        return new RegistryCensus(store, meters);
+    RegistryCounts registryCensus(Store store, MeterRegistry meters) {
+        return new RegistryCounts(store, meters);
     }
 
     /** Counts as often as metrics are usually asked for. */
     @Bean
-    Ticker censusTicker(RegistryCensus census) {
+    Ticker censusTicker(RegistryCounts census) {
         return new Ticker("census-ticker", census::count, Duration.ofSeconds(15));
     }
 }

@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.RestoreSeed;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.security.AuditContext;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -37,7 +37,7 @@ public class RosterServer {
         }
         DnsCache.shorten();
         builder().listeners(new JsonLogs()).run(args);
-        StartGarbage.dropSoon();
+        StartupMemoryTrim.dropSoon();
     }
 
     /** Returns the server, ready to be run with further settings by whoever embeds it. */

@@ -1,17 +1,17 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.backup.Archive;
-import dev.roster.server.backup.BackupKeeper;
-import dev.roster.server.backup.BackupMetrics;
-import dev.roster.server.backup.BackupRunner;
-import dev.roster.server.backup.Disk;
-import dev.roster.server.backup.FolderStorage;
-import dev.roster.server.backup.Storage;
-import dev.roster.server.backup.Workbench;
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.backup.schedule.Archive;
+import dev.roster.server.backup.schedule.BackupMetrics;
+import dev.roster.server.backup.schedule.BackupRunner;
+import dev.roster.server.backup.schedule.BackupScheduler;
+import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.FolderStorage;
+import dev.roster.server.backup.schedule.StagingDirectory;
+import dev.roster.server.backup.schedule.Storage;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.RestoreSeed;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.BackupPlace;
 import dev.roster.server.settings.BackupProperties;
@@ -48,12 +48,13 @@ class ScheduledBackupConfiguration {
 
     @Bean
     @Conditional(HasPlace.class)
-    BackupKeeper backupKeeper(BackupProperties properties, DataDirectory data, Backups backups, Replicator replicator,
+    BackupScheduler backupKeeper(BackupProperties properties, DataDirectory data, Backups backups,
+            Replicator replicator,
             ClusterView cluster, Peers peers, AuditLog audit, BackupMetrics metrics, InstantSource clock) {
         LongSupplier stateBytes = replicator.stateMachine()::bytes;
         Disk disk = Disk.sparing(data.path(), () -> RESERVE_BYTES + stateBytes.getAsLong());
         Path scratch = data.scratch("backups");
-        Workbench bench = new Workbench(scratch, disk, ScratchStore::restore);
+        StagingDirectory bench = new StagingDirectory(scratch, disk, ScratchStore::restore);
         Storage storage = storage(properties, disk, clock);
         if (storage instanceof FolderStorage
                 && Path.of(storage.location()).startsWith(Objects.requireNonNull(scratch.getParent()))) {
@@ -61,7 +62,7 @@ class ScheduledBackupConfiguration {
                     "roster.backup.to is " + storage.location() + ", which every start empties.",
                     "Name another folder, best on another disk.");
         }
-        BackupKeeper keeper = new BackupKeeper(properties.plan(), new Archive(storage, bench),
+        BackupScheduler keeper = new BackupScheduler(properties.plan(), new Archive(storage, bench),
                 new BackupRunner(backups, stateBytes, bench, audit, metrics, clock), cluster, peers, clock);
         keeper.open();
         metrics.watch(keeper);
@@ -81,7 +82,7 @@ class ScheduledBackupConfiguration {
     /** A member does not back up the empty store that it is about to restore into, and does not wait for a storage to stop. */
     @Bean
     @Conditional(HasPlace.class)
-    Rounds backupRounds(BackupKeeper keeper, RestoreSeed seed) {
+    Rounds backupRounds(BackupScheduler keeper, RestoreSeed seed) {
         return new Rounds(new Ticker("backups", () -> {
             if (seed.isSettled()) {
                 keeper.round();

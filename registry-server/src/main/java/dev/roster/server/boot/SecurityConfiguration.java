@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.RestoreSeed;
-import dev.roster.server.outlet.AuditOutlets;
+import dev.roster.server.audit.sink.AuditAppenders;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
@@ -52,7 +52,7 @@ class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";
 
     @Bean
-    AuditLog auditLog(AuditQueue queue, AuditOutlets outlets) {
+    AuditLog auditLog(AuditQueue queue, AuditAppenders outlets) {
         return new AuditLog(queue, outlets.isEmpty() ? _ -> {} : outlets);
     }
 

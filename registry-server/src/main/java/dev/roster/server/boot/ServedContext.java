@@ -10,7 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * What this member does for its callers, as Spring starts and stops it: streams first, then the web server, which waits for its
  * requests. The store goes on meanwhile.
  */
-final class ServedContext implements Departure.Service {
+final class ServedContext implements GracefulLeave.Service {
     /** Long enough for a busy writer to be refused once, and to turn to another member. */
     private static final Duration TURNING_AWAY = Duration.ofSeconds(1);
 

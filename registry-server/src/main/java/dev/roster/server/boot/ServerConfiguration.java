@@ -1,16 +1,19 @@
 package dev.roster.server.boot;
 
 import dev.roster.console.ConsoleConfiguration;
+import dev.roster.server.admission.CatchUp;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.RestoreSeed;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.AtomixReplicator;
-import dev.roster.server.web.CatchUp;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -60,15 +63,20 @@ class ServerConfiguration {
     }
 
     @Bean
-    WriteRoom writeRoom(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
-        WriteRoom room = new WriteRoom(peers, cluster, replicator::hasRoom);
+    WriteReadiness writeRoom(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
+        WriteReadiness room = new WriteReadiness(peers, cluster, replicator::hasRoom);
         room.open();
         return room;
     }
 
     @Bean
-    Ticker writeRoomTicker(WriteRoom room) {
+    Ticker writeRoomTicker(WriteReadiness room) {
         return new Ticker("write-room-ticker", room::look, Duration.ofSeconds(3));
+    }
+
+    @Bean
+    ProblemTable problemTable(List<ProblemMapping<?>> mappings) {
+        return new ProblemTable(mappings);
     }
 
     @Bean
@@ -78,7 +86,7 @@ class ServerConfiguration {
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, WriteRoom room) {
+            RosterProperties properties, WriteReadiness room) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
         return new Readiness(cluster, () -> seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled()),
                 new DeployedRevision(data, properties.cluster().deployedRevision()), room);

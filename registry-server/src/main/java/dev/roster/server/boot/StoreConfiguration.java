@@ -7,8 +7,8 @@ import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.discovery.ClusterMembers;
-import dev.roster.server.discovery.UrlDiscovery;
+import dev.roster.server.cluster.bootstrap.ClusterMembers;
+import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
@@ -83,7 +83,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    AtomixReplicator replicator(RosterProperties properties, DataDirectory data, Readmission readmission,
+    AtomixReplicator replicator(RosterProperties properties, DataDirectory data, MemberRejoin readmission,
             UrlDiscovery urls, MeterRegistry meters, InstantSource clock, SecureRandom random,
             @Value("${spring.application.version:#{null}}") @Nullable String version) {
         RosterProperties.Cluster cluster = properties.cluster();
@@ -154,15 +154,17 @@ class StoreConfiguration {
     }
 
     @Bean
-    Members members(AtomixReplicator replicator, Departure departure) {
+    Members members(AtomixReplicator replicator, GracefulLeave departure) {
         return new EngineMembers(replicator, departure);
     }
 
     @Bean
-    Departure departure(AtomixReplicator replicator, ConfigurableApplicationContext own, Readmission readmission,
+    GracefulLeave departure(AtomixReplicator replicator, ConfigurableApplicationContext own, MemberRejoin readmission,
             @Qualifier("watchExecutor") Executor executor) {
-        Departure departure = new Departure(readmission.noting(new EngineSeat(replicator)), new ServedContext(own));
-        replicator.answerPeers(Departure.SUBJECT, _ -> departure.leave().getBytes(StandardCharsets.UTF_8), executor);
+        GracefulLeave departure = new GracefulLeave(readmission.noting(new LocalMembership(replicator)),
+                new ServedContext(own));
+        replicator.answerPeers(GracefulLeave.SUBJECT, _ -> departure.leave().getBytes(StandardCharsets.UTF_8),
+                executor);
         return departure;
     }
 
@@ -179,7 +181,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    ClusterView clusterView(AtomixReplicator replicator, Store store, Departure departure) {
+    ClusterView clusterView(AtomixReplicator replicator, Store store, GracefulLeave departure) {
         return () -> new ClusterState(replicator.cluster().map(UUID::toString).orElse(null), replicator.member(),
                 replicator.leader().orElse(null), replicator.term(),
                 store.view().revision().value(),

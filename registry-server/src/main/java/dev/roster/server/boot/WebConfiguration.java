@@ -1,8 +1,11 @@
 package dev.roster.server.boot;
 
 import dev.roster.console.gateway.ServerLink;
-import dev.roster.server.heavy.HeavyWork;
-import dev.roster.server.jetty.BodyPace;
+import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.admission.RevisionSource;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.jetty.BodyRateLimit;
 import dev.roster.server.jetty.InnerHttpClient;
 import dev.roster.server.jetty.JettyProblems;
 import dev.roster.server.jetty.ShortcutHandler;
@@ -13,10 +16,7 @@ import dev.roster.server.store.Store;
 import dev.roster.server.tracing.Commits;
 import dev.roster.server.tracing.TracedRequests;
 import dev.roster.server.web.ApiSecurity;
-import dev.roster.server.web.BodyBudget;
-import dev.roster.server.web.ConcurrencyLimits;
 import dev.roster.server.web.ProblemWriter;
-import dev.roster.server.web.RevisionSource;
 import dev.roster.server.web.Shortcuts;
 import dev.roster.server.web.StrictJson;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -64,8 +64,8 @@ class WebConfiguration {
     }
 
     @Bean
-    HeavyWork heavyWork(RosterProperties properties, MeterRegistry meters) {
-        return new HeavyWork(properties.work().limits(), meters);
+    FairCpuExecutor heavyWork(RosterProperties properties, MeterRegistry meters) {
+        return new FairCpuExecutor(properties.work().limits(), meters);
     }
 
     @Bean
@@ -139,7 +139,7 @@ class WebConfiguration {
                         .map(environment::getProperty).noneMatch("framework"::equalsIgnoreCase);
         Predicate<String> servedHost = properties.security().enabled() ? _ -> true : ApiSecurity.localNames()::contains;
         return factory -> factory.addServerCustomizers(server -> {
-            server.setHandler(new BodyPace(
+            server.setHandler(new BodyRateLimit(
                     new ShortcutHandler(server.getHandler(), SingletonSupplier.of(shortcuts::getObject),
                             SingletonSupplier.of(meters::getObject), isPlain ? servedHost : _ -> false),
                     Runtime.getRuntime().availableProcessors()));

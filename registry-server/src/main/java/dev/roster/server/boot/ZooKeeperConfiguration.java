@@ -6,7 +6,7 @@ import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.znodes.Znodes;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.protocol.zookeeper.ZooKeeperEdge;
@@ -63,7 +63,7 @@ class ZooKeeperConfiguration {
 
     @Bean
     @ConditionalOnProtocol(Protocol.ZOOKEEPER)
-    Routes zooKeeperRoutes(Gates gates, Znodes znodes, ClusterView cluster) {
+    Routes zooKeeperRoutes(CallPipelines gates, Znodes znodes, ClusterView cluster) {
         return new ZooKeeperEdge(gates.of(Protocol.ZOOKEEPER), znodes, cluster, properties.minSessionTimeout(),
                 properties.maxSessionTimeout(),
                 System::nanoTime).routes();

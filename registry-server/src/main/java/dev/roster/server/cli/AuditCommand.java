@@ -1,7 +1,7 @@
 package dev.roster.server.cli;
 
 import dev.roster.api.security.AuditVerification;
-import dev.roster.server.cluster.BackupFile;
+import dev.roster.server.backup.BackupFile;
 import dev.roster.server.security.audit.AuditBackup;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cluster.BackupFile;
+import dev.roster.server.backup.BackupFile;
 import dev.roster.server.settings.DataDirectory;
 import java.io.IOException;
 import java.io.InputStream;

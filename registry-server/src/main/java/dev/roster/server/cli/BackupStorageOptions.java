@@ -1,8 +1,8 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.backup.Archive;
-import dev.roster.server.backup.Disk;
-import dev.roster.server.backup.Workbench;
+import dev.roster.server.backup.schedule.Archive;
+import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.settings.BackupPlace;
 import dev.roster.server.settings.BackupProperties;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class BackupStorageOptions {
      *
      * @param option by which the place is named
      */
-    Archive open(String option, @Nullable String place, Workbench bench) throws OperatorCommand.Refused {
+    Archive open(String option, @Nullable String place, StagingDirectory bench) throws OperatorCommand.Refused {
         if (place == null || place.isBlank()) {
             throw new OperatorCommand.Refused(
                     "Say where the backups are: " + option + "=FOLDER or " + option + "=s3://bucket/prefix.");

@@ -1,17 +1,17 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.backup.Archive;
-import dev.roster.server.backup.BackupName;
-import dev.roster.server.backup.DamagedBackupException;
-import dev.roster.server.backup.Disk;
-import dev.roster.server.backup.KeptBackup;
-import dev.roster.server.backup.Retention;
-import dev.roster.server.backup.TakenBackup;
-import dev.roster.server.backup.Workbench;
-import dev.roster.server.backup.Workbench.Draft;
+import dev.roster.server.backup.BackupFile;
+import dev.roster.server.backup.BackupFile.UnusableBackupException;
+import dev.roster.server.backup.schedule.Archive;
+import dev.roster.server.backup.schedule.BackupName;
+import dev.roster.server.backup.schedule.DamagedBackupException;
+import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.KeptBackup;
+import dev.roster.server.backup.schedule.Retention;
+import dev.roster.server.backup.schedule.StagingDirectory;
+import dev.roster.server.backup.schedule.StagingDirectory.Draft;
+import dev.roster.server.backup.schedule.TakenBackup;
 import dev.roster.server.cli.OperatorCommand.Refused;
-import dev.roster.server.cluster.BackupFile;
-import dev.roster.server.cluster.BackupFile.UnusableBackupException;
 import dev.roster.server.store.state.ScratchStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +54,7 @@ final class BackupsCommand {
             @Option(names = "--work-dir", paramLabel = "FOLDER", description = WORK) @Nullable Path workFolder,
             @Mixin ServerConnection server) throws Refused {
         Retention retention = retention(keep, keepFor);
-        Workbench bench = bench(workFolder);
+        StagingDirectory bench = bench(workFolder);
         Archive archive = storage.open("--to", to, bench);
         try (Draft draft = bench.draft(0)) {
             UUID cluster = clusterOf(server);
@@ -77,12 +77,12 @@ final class BackupsCommand {
         }
     }
 
-    private static Workbench bench(@Nullable Path given) throws Refused {
+    private static StagingDirectory bench(@Nullable Path given) throws Refused {
         Path folder = given == null ? Path.of(System.getProperty("java.io.tmpdir")) : given;
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
             throw new Refused(folder + " is no folder that may be written. Name one with --work-dir=….");
         }
-        return new Workbench(folder, Disk.UNGUARDED, ScratchStore::restore);
+        return new StagingDirectory(folder, Disk.UNGUARDED, ScratchStore::restore);
     }
 
     private static Retention retention(int keep, String keepFor) throws Refused {
@@ -109,7 +109,7 @@ final class BackupsCommand {
             throws Refused {
         // It writes no file, so it needs no folder for one.
         Archive archive = storage.open("--from", from,
-                new Workbench(Path.of(""), Disk.UNGUARDED, ScratchStore::restore));
+                new StagingDirectory(Path.of(""), Disk.UNGUARDED, ScratchStore::restore));
         List<KeptBackup> backups = listed(archive, cluster);
         return backups.isEmpty() ? none(archive, cluster) : table(backups);
     }
@@ -160,7 +160,7 @@ final class BackupsCommand {
         if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(target)) {
             throw new Refused(file + " is no name of a file in a folder that is there.");
         }
-        Workbench bench = new Workbench(folder, Disk.UNGUARDED, ScratchStore::restore);
+        StagingDirectory bench = new StagingDirectory(folder, Disk.UNGUARDED, ScratchStore::restore);
         Archive archive = storage.open("--from", from, bench);
         List<KeptBackup> all = listed(archive, cluster);
         KeptBackup backup = name == null ? newest(all, archive, cluster) : named(all, name, archive);

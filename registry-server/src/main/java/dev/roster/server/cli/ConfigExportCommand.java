@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cluster.BackupFile;
+import dev.roster.server.backup.BackupFile;
 import dev.roster.server.config.transfer.ArchivePath;
 import dev.roster.server.config.transfer.ImportException;
 import java.io.IOException;

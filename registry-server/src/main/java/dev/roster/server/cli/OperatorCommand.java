@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cluster.BackupFile.UnusableBackupException;
+import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cluster.BackupFile;
-import dev.roster.server.cluster.RestoreSeed;
+import dev.roster.server.backup.BackupFile;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.trust.MasterKeys;

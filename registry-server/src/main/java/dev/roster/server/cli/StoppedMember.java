@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.settings.DataDirectory;

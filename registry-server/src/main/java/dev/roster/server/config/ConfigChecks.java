@@ -4,10 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.check.DocumentChecks.TokenReader;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.config.spring.Surprises;
+import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
@@ -45,7 +45,7 @@ public final class ConfigChecks {
      * @param findings what does not fit
      * @param hints what Spring applications take otherwise than it looks
      */
-    public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentFlaw> hints) {
+    public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints) {
         public Result {
             findings = List.copyOf(findings);
             hints = List.copyOf(hints);
@@ -53,8 +53,8 @@ public final class ConfigChecks {
     }
 
     /** Returns what Spring applications take otherwise in a document than it looks. */
-    public static List<DocumentFlaw> hints(Publication document) {
-        return Surprises.of(document.format(), document.content());
+    public static List<DocumentError> hints(Publication document) {
+        return LintWarnings.of(document.format(), document.content());
     }
 
     /** Checks a document for an item, whether or not the item exists, against what this member's replica shows. */

@@ -1,7 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -113,10 +113,10 @@ public abstract sealed class ConfigException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final DocumentFormat format;
-        private final transient DocumentFlaw flaw;
+        private final transient DocumentError flaw;
         private final String line;
 
-        InvalidDocumentException(DocumentFormat format, DocumentFlaw flaw, String line) {
+        InvalidDocumentException(DocumentFormat format, DocumentError flaw, String line) {
             super("line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem());
             this.format = format;
             this.flaw = flaw;
@@ -129,7 +129,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         }
 
         /** Returns the first thing that is wrong. */
-        public DocumentFlaw flaw() {
+        public DocumentError flaw() {
             return flaw;
         }
 

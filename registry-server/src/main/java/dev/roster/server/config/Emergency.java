@@ -2,9 +2,9 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public record Emergency(String by, String reason, long changeSet) {
             return null;
         }
         caller.requirePerson();
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         if (!REASON.matcher(reason).matches()) {
             throw new InvalidArgumentException("emergency", reason,
                     "why this cannot wait for review, in one line of 1 to " + MAX_REASON_CHARACTERS + " characters");

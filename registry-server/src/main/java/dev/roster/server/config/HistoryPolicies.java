@@ -3,8 +3,8 @@ package dev.roster.server.config;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -50,7 +50,7 @@ public final class HistoryPolicies {
      * @throws RulesMismatchException if another one holds
      */
     public HistoryPolicy set(Caller caller, NamespaceName namespace, long expectedNumber, HistoryPolicy policy) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         Key key = ConfigKeys.historyPolicy(namespace);
         Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
         long number = stored.map(HistoryPolicies::read).orElse(HistoryPolicy.DEFAULT).number();

@@ -5,9 +5,9 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -48,7 +48,7 @@ public final class NamespaceRules {
      * @throws RulesMismatchException if others hold
      */
     public ReviewRules set(Caller caller, NamespaceName namespace, long expectedNumber, ReviewRules rules) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         Key key = ConfigKeys.rules(namespace);
         ReadView view = Outcome.await(store.linearizableView());
         Optional<KeyValue> source = view.find(GitMark.of(namespace));

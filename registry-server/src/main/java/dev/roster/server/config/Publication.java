@@ -3,7 +3,7 @@ package dev.roster.server.config;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.check.DocumentChecks;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringStart;
@@ -76,7 +76,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         });
     }
 
-    private static InvalidDocumentException refused(DocumentFormat format, String content, DocumentFlaw flaw) {
+    private static InvalidDocumentException refused(DocumentFormat format, String content, DocumentError flaw) {
         return new InvalidDocumentException(format, flaw, SecretText.concerns(content)
                 ? ""
                 : content.lines().skip(flaw.line() - 1L).findFirst().orElse(""));
@@ -88,8 +88,8 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     }
 
     /** What a parser says may have words of the document, and so of a secret. */
-    private static DocumentFlaw withoutContent(DocumentFlaw flaw) {
-        return new DocumentFlaw(flaw.line(), flaw.column(),
+    private static DocumentError withoutContent(DocumentError flaw) {
+        return new DocumentError(flaw.line(), flaw.column(),
                 "found what the format does not allow; what it is is not told, since the document has secrets",
                 flaw.expected());
     }

@@ -1,15 +1,15 @@
 package dev.roster.server.coordination;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
-import dev.roster.server.security.Place;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 
 /** Names a barrier. It need not be there before. */
 public record BarrierKey(NamespaceName namespace, ObjectName name) {
 
     /** Returns where it is, for the decision who may do something to it. */
-    public Place place() {
-        return Place.of(Kind.KEYS, namespace, name.value());
+    public AccessScope place() {
+        return AccessScope.of(Kind.KEYS, namespace, name.value());
     }
 
     @Override

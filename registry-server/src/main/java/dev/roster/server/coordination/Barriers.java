@@ -13,8 +13,8 @@ import dev.roster.server.coordination.BarrierStatus.BarrierPhase;
 import dev.roster.server.coordination.CoordinationException.CoordinationContendedException;
 import dev.roster.server.coordination.CoordinationException.SessionNotFoundException;
 import dev.roster.server.coordination.CoordinationException.TooManyWaitingException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -70,7 +70,7 @@ public final class Barriers {
 
     private final Store store;
     private final Sessions sessions;
-    private final WaitingRoom room;
+    private final ClaimWaiters room;
     private final InstantSource clock;
     private final MeterRegistry meters;
     private final KeyedLock turns = new KeyedLock();
@@ -81,7 +81,7 @@ public final class Barriers {
      * @param clock tells since when an arrival stands; nothing is decided by it
      * @param meters told of arrivals
      */
-    public Barriers(Store store, Sessions sessions, WaitingRoom room, InstantSource clock, MeterRegistry meters) {
+    public Barriers(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         this.store = store;
         this.sessions = sessions;
         this.room = room;
@@ -93,7 +93,7 @@ public final class Barriers {
      * Arrives at a barrier, making it if it is not there, and waits until it opens. Who comes when it is open passes.
      *
      * @param parties how many have to arrive, 1 to {@value #MAX_PARTIES}
-     * @param wait how long to wait, {@link WaitingRoom#MAX_WAIT} at most; the arrival stands on when the time is over
+     * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most; the arrival stands on when the time is over
      * @throws BarrierBrokenException if one has gone before all had arrived
      * @throws PartiesMismatchException if it is there for another number of parties
      * @throws ArrivalTakenException if another session has arrived by that name
@@ -212,7 +212,7 @@ public final class Barriers {
 
     /** That the barrier opens at which an arrival stands. */
     private record Opening(Store store, BarrierKey barrier, long created, ArrivalId id,
-            SessionId session) implements WaitingRoom.Awaited<BarrierStatus> {
+            SessionId session) implements ClaimWaiters.Awaited<BarrierStatus> {
         @Override
         public BarrierStatus look() {
             ReadView view = store.view();

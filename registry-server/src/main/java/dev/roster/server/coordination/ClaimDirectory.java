@@ -2,8 +2,8 @@ package dev.roster.server.coordination;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.ClaimTarget.ClaimKind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -43,14 +43,14 @@ public final class ClaimDirectory {
         if (from != null) {
             rest = behind(rest, new ClaimTarget(kind, namespace, from.after()));
         }
-        List<ClaimLine> lines = new ArrayList<>();
+        List<OrderedClaims> lines = new ArrayList<>();
         Optional<ClaimTarget> next = first(view, rest, kind, namespace);
         while (next.isPresent()) {
             if (caller.may(Role.READER, next.get().place())) {
                 if (lines.size() == limit) {
                     return new ClaimPage(view.revision().value(), lines, true);
                 }
-                lines.add(ClaimLine.read(view, next.get()));
+                lines.add(OrderedClaims.read(view, next.get()));
             }
             rest = behind(rest, next.get());
             next = first(view, rest, kind, namespace);
@@ -59,7 +59,7 @@ public final class ClaimDirectory {
     }
 
     /** Returns the locks that the caller may read and for which somebody waits, by name. Other locks are not decoded. */
-    public List<ClaimLine> contendedLocks(Caller caller, NamespaceName namespace) {
+    public List<OrderedClaims> contendedLocks(Caller caller, NamespaceName namespace) {
         ReadView view = store.view();
         Map<ClaimTarget, Integer> claims = new LinkedHashMap<>();
         view.read(CoordinationKeys.all(ClaimKind.LOCK, namespace, ""), Integer.MAX_VALUE).keys()
@@ -67,7 +67,7 @@ public final class ClaimDirectory {
                         Integer::sum));
         return claims.entrySet().stream()
                 .filter(lock -> lock.getValue() > 1 && caller.may(Role.READER, lock.getKey().place()))
-                .map(lock -> ClaimLine.read(view, lock.getKey())).toList();
+                .map(lock -> OrderedClaims.read(view, lock.getKey())).toList();
     }
 
     private static Optional<ClaimTarget> first(ReadView view, KeyRange range, ClaimKind kind,
@@ -96,7 +96,7 @@ public final class ClaimDirectory {
      * @param lines ordered by name
      * @param more whether others follow
      */
-    public record ClaimPage(long revision, List<ClaimLine> lines, boolean more) {
+    public record ClaimPage(long revision, List<OrderedClaims> lines, boolean more) {
         public ClaimPage {
             lines = List.copyOf(lines);
         }

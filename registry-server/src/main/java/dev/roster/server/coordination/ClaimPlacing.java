@@ -50,7 +50,7 @@ final class ClaimPlacing {
                     ? Sessions.find(view, target.namespace(), terms.session())
                             .orElseThrow(() -> new SessionNotFoundException(terms.session()))
                     : own;
-            ClaimLine line = ClaimLine.read(view, target);
+            OrderedClaims line = OrderedClaims.read(view, target);
             Optional<StoredClaim> standing = line.find(id);
             CoordinationException refusal = standing.isPresent() ? null : refusal(line, terms);
             if (standing.isEmpty() && refusal == null) {
@@ -79,7 +79,7 @@ final class ClaimPlacing {
     }
 
     /** Returns why a claim cannot be placed, null if it can. */
-    private static @Nullable CoordinationException refusal(ClaimLine line, ClaimTerms terms) {
+    private static @Nullable CoordinationException refusal(OrderedClaims line, ClaimTerms terms) {
         ClaimTarget target = line.target();
         Integer wanted = terms.limit();
         Integer limit = line.limit() == null ? wanted : line.limit();
@@ -95,7 +95,7 @@ final class ClaimPlacing {
         return line.claims().size() < Claims.MAX_CLAIMS ? null : new TooManyClaimsException(target, RETRY_AFTER);
     }
 
-    private boolean commit(ReadView view, ClaimLine line, ClaimId id, ClaimTerms terms, OpenSession session) {
+    private boolean commit(ReadView view, OrderedClaims line, ClaimId id, ClaimTerms terms, OpenSession session) {
         ClaimTarget target = line.target();
         Key key = CoordinationKeys.of(target, id);
         List<Compare> compares = new ArrayList<>(List.of(Compare.absent(key),
@@ -130,7 +130,7 @@ final class ClaimPlacing {
             compares.add(Compare.modifiedAt(definition, present.get().modified()));
         } else if (limit != null) {
             compares.add(Compare.absent(definition));
-            operations.add(new PutKey(definition, ClaimLine.writeLimit(limit)).withoutPrevious());
+            operations.add(new PutKey(definition, OrderedClaims.writeLimit(limit)).withoutPrevious());
         }
     }
 }

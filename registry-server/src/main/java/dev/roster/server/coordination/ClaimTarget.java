@@ -1,15 +1,15 @@
 package dev.roster.server.coordination;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place;
+import dev.roster.server.security.AccessScope;
 import java.util.Locale;
 
 /** Something that can be claimed: a lock, an election or a semaphore. It need not be there before. */
 public record ClaimTarget(ClaimKind kind, NamespaceName namespace, ObjectName name) {
 
     /** Returns where it is, for the decision who may do something to it. */
-    public Place place() {
-        return Place.of(Place.Kind.KEYS, namespace, name.value());
+    public AccessScope place() {
+        return AccessScope.of(AccessScope.Kind.KEYS, namespace, name.value());
     }
 
     @Override

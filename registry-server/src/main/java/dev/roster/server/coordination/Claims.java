@@ -56,7 +56,7 @@ public final class Claims {
 
     private final Store store;
     private final ClaimPlacing placing;
-    private final WaitingRoom room;
+    private final ClaimWaiters room;
     private final MeterRegistry meters;
 
     /**
@@ -65,7 +65,7 @@ public final class Claims {
      * @param clock tells since when a claim stands; nothing is decided by it
      * @param meters told of claims
      */
-    public Claims(Store store, Sessions sessions, WaitingRoom room, InstantSource clock, MeterRegistry meters) {
+    public Claims(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         this.store = store;
         this.placing = new ClaimPlacing(store, sessions, clock);
         this.room = room;
@@ -75,7 +75,7 @@ public final class Claims {
     /**
      * Claims something, and waits until it is held. A claim that stands already is waited for, whatever the terms say now.
      *
-     * @param wait how long to wait, {@link WaitingRoom#MAX_WAIT} at most; the claim stays in the queue when the time is over
+     * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most; the claim stays in the queue when the time is over
      * @throws SessionNotFoundException if the session has ended, also while it waits, or is of another user
      * @throws ClaimTakenException if another session has a claim of that name
      * @throws ClaimNotFoundException if the claim was taken away while it waited
@@ -98,11 +98,11 @@ public final class Claims {
 
     /** The turn of a claim. */
     private record Turn(Store store, ClaimTarget target, ClaimId id,
-            SessionId session) implements WaitingRoom.Awaited<ClaimStatus> {
+            SessionId session) implements ClaimWaiters.Awaited<ClaimStatus> {
         @Override
         public ClaimStatus look() {
             ReadView view = store.view();
-            ClaimLine line = ClaimLine.read(view, target);
+            OrderedClaims line = OrderedClaims.read(view, target);
             return new ClaimStatus(line, line.find(id).orElseThrow(() -> gone(view)));
         }
 
@@ -169,7 +169,7 @@ public final class Claims {
         // So that a claim that was granted elsewhere a moment ago is known to hold.
         Outcome.await(store.linearizableView());
         change(caller, target, id, (view, claim) -> proclaimed(view, target, claim, value));
-        ClaimLine line = ClaimLine.read(store.view(), target);
+        OrderedClaims line = OrderedClaims.read(store.view(), target);
         return new ClaimStatus(line, line.find(id).orElseThrow(() -> new ClaimNotFoundException(target, id)));
     }
 
@@ -198,7 +198,7 @@ public final class Claims {
     }
 
     private static Operation proclaimed(ReadView view, ClaimTarget target, StoredClaim claim, String value) {
-        if (!ClaimLine.read(view, target).isHeld(claim.id())) {
+        if (!OrderedClaims.read(view, target).isHeld(claim.id())) {
             throw new NotHeldException(target, claim.id());
         }
         return UpdateKey.keepingLease(CoordinationKeys.of(target, claim.id()), claim.writeWith(value))
@@ -206,9 +206,9 @@ public final class Claims {
     }
 
     /** Returns who holds something and who waits for it, as this member's replica shows it. */
-    public ClaimLine get(Caller caller, ClaimTarget target) {
+    public OrderedClaims get(Caller caller, ClaimTarget target) {
         caller.require(Role.READER, target.place());
-        return ClaimLine.read(store.view(), target);
+        return OrderedClaims.read(store.view(), target);
     }
 
     /**
@@ -216,7 +216,7 @@ public final class Claims {
      *
      * @param seen tells whether a line is the one that the caller has seen
      */
-    public ClaimLine awaitChange(Caller caller, ClaimTarget target, Predicate<ClaimLine> seen,
+    public OrderedClaims awaitChange(Caller caller, ClaimTarget target, Predicate<OrderedClaims> seen,
             Duration wait) {
         caller.require(Role.READER, target.place());
         return room.await(caller, Role.READER, target.place(), new Difference(store, target, seen), wait);
@@ -224,24 +224,24 @@ public final class Claims {
 
     /** That the claims of something are others. */
     private record Difference(Store store, ClaimTarget target,
-            Predicate<ClaimLine> seenBefore) implements WaitingRoom.Awaited<ClaimLine> {
+            Predicate<OrderedClaims> seenBefore) implements ClaimWaiters.Awaited<OrderedClaims> {
         @Override
-        public ClaimLine look() {
-            return ClaimLine.read(store.view(), target);
+        public OrderedClaims look() {
+            return OrderedClaims.read(store.view(), target);
         }
 
         @Override
-        public boolean isReached(ClaimLine seen) {
+        public boolean isReached(OrderedClaims seen) {
             return !seenBefore.test(seen);
         }
 
         @Override
-        public long revision(ClaimLine seen) {
+        public long revision(OrderedClaims seen) {
             return seen.revision();
         }
 
         @Override
-        public List<KeyRange> keys(ClaimLine seen) {
+        public List<KeyRange> keys(OrderedClaims seen) {
             return List.of(CoordinationKeys.all(target));
         }
     }
@@ -252,7 +252,7 @@ public final class Claims {
      * @param line all claims of the name
      * @param claim the claim, which is among them
      */
-    public record ClaimStatus(ClaimLine line, StoredClaim claim) {
+    public record ClaimStatus(OrderedClaims line, StoredClaim claim) {
 
         /** Tells whether it holds. */
         public boolean isHeld() {

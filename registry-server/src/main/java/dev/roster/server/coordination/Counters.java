@@ -5,8 +5,8 @@ import dev.roster.server.coordination.CoordinationException.CoordinationContende
 import dev.roster.server.coordination.CoordinationException.CounterMismatchException;
 import dev.roster.server.coordination.CoordinationException.CounterOverflowException;
 import dev.roster.server.coordination.CoordinationException.TooManyCountersException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.Slice.Position;
@@ -169,8 +169,8 @@ public final class Counters {
     public record CounterKey(NamespaceName namespace, ObjectName name) {
 
         /** Returns where it is, for the decision who may do something to it. */
-        public Place place() {
-            return Place.of(Place.Kind.KEYS, namespace, name.value());
+        public AccessScope place() {
+            return AccessScope.of(AccessScope.Kind.KEYS, namespace, name.value());
         }
 
         @Override

@@ -1,8 +1,8 @@
 package dev.roster.server.coordination;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.Slice.Position;
@@ -29,12 +29,12 @@ record NamedObjects(NamespaceName namespace, KeyRange all, Function<ObjectName, 
     /** Lists those that the caller may read; whether more follow tells nothing of the others. */
     <T> Slice<T> list(Store store, Caller caller, int limit, Slice.@Nullable Position from,
             BiFunction<ReadView, ObjectName, T> read) {
-        caller.requireSomewhere(Role.READER, namespace, Place.Kind.KEYS);
+        caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.KEYS);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         List<ObjectName> names = new ArrayList<>();
         ObjectName name = next(view, from == null ? null : new ObjectName(from.after()));
         while (name != null && names.size() <= limit) {
-            if (caller.may(Role.READER, Place.of(Place.Kind.KEYS, namespace, name.value()))) {
+            if (caller.may(Role.READER, AccessScope.of(AccessScope.Kind.KEYS, namespace, name.value()))) {
                 names.add(name);
             }
             name = next(view, name);

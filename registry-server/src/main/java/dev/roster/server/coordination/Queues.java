@@ -59,7 +59,7 @@ public final class Queues {
 
     private final Store store;
     private final Sessions sessions;
-    private final WaitingRoom room;
+    private final ClaimWaiters room;
     private final InstantSource clock;
     private final KeyedLock turns = new KeyedLock();
 
@@ -68,7 +68,7 @@ public final class Queues {
      *
      * @param clock tells when items were offered; nothing is decided by it
      */
-    public Queues(Store store, Sessions sessions, WaitingRoom room, InstantSource clock) {
+    public Queues(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock) {
         this.store = store;
         this.sessions = sessions;
         this.room = room;
@@ -121,7 +121,7 @@ public final class Queues {
      * Takes the first item that nobody has taken, and waits for one.
      *
      * @param session by which to take it until it is acknowledged, null to remove it at once
-     * @param wait how long to wait, {@link WaitingRoom#MAX_WAIT} at most
+     * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most
      * @return empty if there was none
      * @throws SessionNotFoundException if the session has ended, or is of another user
      */
@@ -139,7 +139,7 @@ public final class Queues {
     private record Found(Optional<QueuedItem> item, long revision) {}
 
     /** The first item that can be taken. */
-    private final class FirstItem implements WaitingRoom.Awaited<Found> {
+    private final class FirstItem implements ClaimWaiters.Awaited<Found> {
         private final QueueKey queue;
         private final @Nullable SessionId session;
 

@@ -39,7 +39,7 @@ public final class Semaphores {
      * @param limit 1 to {@value ClaimTerms#MAX_PERMITS}
      * @throws StillInUseException if more are held, or somebody waits for more
      */
-    public ClaimLine define(Caller caller, ClaimTarget target, int limit) {
+    public OrderedClaims define(Caller caller, ClaimTarget target, int limit) {
         caller.require(Role.EDITOR, target.place());
         ClaimTerms.checkLimit(limit);
         change(target, line -> {
@@ -47,9 +47,9 @@ public final class Semaphores {
             if (line.taken() > limit || greatest > limit) {
                 throw new StillInUseException(target.toString());
             }
-            return new PutKey(CoordinationKeys.definition(target), ClaimLine.writeLimit(limit)).withoutPrevious();
+            return new PutKey(CoordinationKeys.definition(target), OrderedClaims.writeLimit(limit)).withoutPrevious();
         });
-        return ClaimLine.read(store.view(), target);
+        return OrderedClaims.read(store.view(), target);
     }
 
     /**
@@ -73,10 +73,10 @@ public final class Semaphores {
     }
 
     /** Changes the definition if nobody has claimed or redefined since it was looked at; who has left since does no harm. */
-    private long change(ClaimTarget target, Function<ClaimLine, Operation> change) {
+    private long change(ClaimTarget target, Function<OrderedClaims, Operation> change) {
         Key definition = CoordinationKeys.definition(target);
         return OptimisticChange.byThePresent(store, view -> {
-            Operation operation = change.apply(ClaimLine.read(view, target));
+            Operation operation = change.apply(OrderedClaims.read(view, target));
             TxnResult result = Outcome.await(store.commit(Txn.when(List.of(
                     noneSince(CoordinationKeys.claims(target), view),
                     view.find(definition).map(present -> Compare.modifiedAt(definition, present.modified()))

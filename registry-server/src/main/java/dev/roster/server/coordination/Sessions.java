@@ -4,9 +4,9 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.CoordinationException.SessionNotFoundException;
 import dev.roster.server.coordination.CoordinationException.TooManySessionsException;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
@@ -124,7 +124,7 @@ public final class Sessions {
         caller.requireSomewhere(Role.APPLICATION, namespace, Kind.KEYS);
         OpenSession session = get(namespace, id);
         if (!session.owner().equals(caller.name())) {
-            caller.require(Role.EDITOR, Place.every(Kind.KEYS, namespace));
+            caller.require(Role.EDITOR, AccessScope.every(Kind.KEYS, namespace));
         }
         Revision revision = Outcome.await(store.revoke(new RevokeLeases(List.of(id.lease())))).revision();
         return new OpenSession(namespace, id, session.ttl(), session.name(), session.owner(), session.openedAt(),
@@ -139,7 +139,7 @@ public final class Sessions {
      * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
      */
     public SessionPage list(Caller caller, NamespaceName namespace, int limit, SessionPage.@Nullable Position from) {
-        caller.require(Role.READER, Place.every(Kind.KEYS, namespace));
+        caller.require(Role.READER, AccessScope.every(Kind.KEYS, namespace));
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange all = CoordinationKeys.sessions(namespace);
         KeysRead read = view.read(from == null ? all : all.after(CoordinationKeys.of(namespace, from.after())), limit);
@@ -158,7 +158,7 @@ public final class Sessions {
             throw new InvalidArgumentException("session", ids.size() + " sessions",
                     "at most " + MAX_SIGNS + " sessions");
         }
-        boolean seesAll = caller.may(Role.READER, Place.every(Kind.KEYS, namespace));
+        boolean seesAll = caller.may(Role.READER, AccessScope.every(Kind.KEYS, namespace));
         ReadView view = store.view();
         Map<OpenSession, CompletableFuture<Optional<Lease.LeaseStatus>>> asked = new LinkedHashMap<>();
         ids.stream().distinct().flatMap(id -> find(view, namespace, id).stream())

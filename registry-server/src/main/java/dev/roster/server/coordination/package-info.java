@@ -27,7 +27,7 @@
  *
  * <p>Limits: names as {@link dev.roster.server.coordination.ObjectName} and {@link dev.roster.server.coordination.ClaimId} say,
  * {@link dev.roster.server.coordination.Claims#MAX_CLAIMS} claims of a name, {@link dev.roster.server.coordination.Sessions#MAX_SESSIONS}
- * sessions of a namespace, {@link dev.roster.server.coordination.WaitingRoom#MAX_WAITING} requests that wait at a member.
+ * sessions of a namespace, {@link dev.roster.server.coordination.ClaimWaiters#MAX_WAITING} requests that wait at a member.
  */
 @NullMarked
 package dev.roster.server.coordination;

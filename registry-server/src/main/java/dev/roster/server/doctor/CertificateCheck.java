@@ -82,7 +82,7 @@ final class CertificateCheck {
             return Finding.bad(CHECK, String.valueOf(e.getMessage()), USABLE, e.action());
         } catch (KeyStoreException | RuntimeException e) {
             // Spring Boot tells of files that it cannot read in many ways.
-            return Finding.bad(CHECK, "that of " + name + " cannot be read: " + Words.reason(e), USABLE,
+            return Finding.bad(CHECK, "that of " + name + " cannot be read: " + ReportText.reason(e), USABLE,
                     "Name files that the server's user may read.");
         }
     }
@@ -106,7 +106,7 @@ final class CertificateCheck {
         } catch (StartRefusedException e) {
             return List.of(Finding.bad(check, String.valueOf(e.getMessage()), USABLE, e.action()));
         } catch (GeneralSecurityException e) {
-            return List.of(Finding.bad(check, "that of the member cannot be read: " + Words.reason(e), USABLE,
+            return List.of(Finding.bad(check, "that of the member cannot be read: " + ReportText.reason(e), USABLE,
                     "Name PEM files in roster.cluster.tls."));
         }
     }
@@ -130,7 +130,7 @@ final class CertificateCheck {
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
         } catch (CertPathValidatorException e) {
-            return Finding.bad(CHECK, "roster.cluster.tls.ca does not vouch for this member: " + Words.reason(e),
+            return Finding.bad(CHECK, "roster.cluster.tls.ca does not vouch for this member: " + ReportText.reason(e),
                     "the authority " + path.getLast().getIssuerX500Principal(), "Add its certificate to that file.");
         }
         return validity("roster.cluster.tls.ca has", authorities.stream()
@@ -187,12 +187,13 @@ final class CertificateCheck {
         Instant end = first.get().getNotAfter().toInstant();
         Duration left = Duration.between(now, end);
         String named = whose + " " + first.get().getSubjectX500Principal();
-        String expected = Words.time(NOTICE) + " or more left";
+        String expected = ReportText.time(NOTICE) + " or more left";
         if (left.isNegative()) {
-            return Finding.bad(CHECK, named + ", which expired " + Words.time(left.abs()) + " ago, at " + end, expected,
+            return Finding.bad(CHECK, named + ", which expired " + ReportText.time(left.abs()) + " ago, at " + end,
+                    expected,
                     "Nobody who verifies it can connect. " + renew);
         }
         return new Finding(left.compareTo(NOTICE) < 0 ? Level.WARNING : Level.GOOD, CHECK,
-                named + ", which is valid for " + Words.time(left) + ", until " + end, expected, renew);
+                named + ", which is valid for " + ReportText.time(left) + ", until " + end, expected, renew);
     }
 }

@@ -34,8 +34,8 @@ record ClockDifference(Duration least, Duration most) {
                 ? Level.BAD
                 : certain.compareTo(GOOD) > 0 ? Level.WARNING : Level.GOOD;
         return new Finding(level, "clock", "that of %s is %s %s this one, give or take %s".formatted(member,
-                Words.time(middle.abs()), middle.isNegative() ? "behind" : "ahead of",
-                Words.time(most.minus(least).dividedBy(2))), Words.time(GOOD) + " at most",
+                ReportText.time(middle.abs()), middle.isNegative() ? "behind" : "ahead of",
+                ReportText.time(most.minus(least).dividedBy(2))), ReportText.time(GOOD) + " at most",
                 "Have NTP keep the clocks of both machines: certificates, tokens and schedules go by them.");
     }
 }

@@ -75,7 +75,8 @@ final class DataCheck {
             FileStore disk = Files.getFileStore(nearest);
             long room = disk.getUsableSpace();
             findings.add(kind(disk.type()));
-            findings.add(room("disk-room", Words.size(room) + " of " + Words.size(disk.getTotalSpace()) + " are free",
+            findings.add(room("disk-room",
+                    ReportText.size(room) + " of " + ReportText.size(disk.getTotalSpace()) + " are free",
                     room, room < DiskWatch.LOW_BYTES));
             if (!writable || room < DiskWatch.LOW_BYTES) {
                 findings.add(Finding.skipped("disk-speed", "nothing was written to this disk",
@@ -84,7 +85,7 @@ final class DataCheck {
                 findings.add(speed.measure(nearest, electionTimeout));
             }
         } catch (IOException e) {
-            findings.add(Finding.bad("data", directory + " cannot be looked at: " + Words.reason(e),
+            findings.add(Finding.bad("data", directory + " cannot be looked at: " + ReportText.reason(e),
                     "a directory that can be read", "Ask as the user that runs the server, and look at the disk."));
         }
         return findings;
@@ -131,10 +132,10 @@ final class DataCheck {
     /** @param full whether a member refuses new data for it */
     static Finding room(String check, String found, long bytes, boolean full) {
         return new Finding(full ? Level.BAD : bytes < AMPLE_BYTES ? Level.WARNING : Level.GOOD, check, found,
-                Words.size(AMPLE_BYTES) + " or more",
+                ReportText.size(AMPLE_BYTES) + " or more",
                 (full
-                        ? "New data is refused until there are " + Words.size(DiskWatch.ENOUGH_BYTES)
-                        : "New data will be refused below " + Words.size(DiskWatch.LOW_BYTES))
+                        ? "New data is refused until there are " + ReportText.size(DiskWatch.ENOUGH_BYTES)
+                        : "New data will be refused below " + ReportText.size(DiskWatch.LOW_BYTES))
                         + ": enlarge the disk, or remove what else is on it. Delete nothing in the data directory.");
     }
 }

@@ -48,11 +48,12 @@ final class DiskSpeed {
         try {
             return judge(probe.get(PATIENCE.toSeconds(), TimeUnit.SECONDS), electionTimeout);
         } catch (ExecutionException e) {
-            return Finding.bad(CHECK, "a file in " + directory + " cannot be written and synced: " + Words.reason(e),
+            return Finding.bad(CHECK,
+                    "a file in " + directory + " cannot be written and synced: " + ReportText.reason(e),
                     "that it can", cure);
         } catch (TimeoutException e) {
-            return Finding.bad(CHECK, "the disk has not answered in " + Words.time(PATIENCE),
-                    "syncs of " + Words.time(GOOD) + " at most", cure);
+            return Finding.bad(CHECK, "the disk has not answered in " + ReportText.time(PATIENCE),
+                    "syncs of " + ReportText.time(GOOD) + " at most", cure);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Finding.skipped(CHECK, "the measurement was interrupted", "Ask again.");
@@ -79,16 +80,18 @@ final class DiskSpeed {
     static Finding judge(List<Duration> times, Duration electionTimeout) {
         List<Duration> sorted = times.stream().sorted().toList();
         Duration median = sorted.get(sorted.size() / 2);
-        String found = "a sync takes %s (median of %d), the slowest %s".formatted(Words.time(median), sorted.size(),
-                Words.time(sorted.getLast()));
-        String expected = "a median of " + Words.time(GOOD) + " at most";
+        String found = "a sync takes %s (median of %d), the slowest %s".formatted(ReportText.time(median),
+                sorted.size(),
+                ReportText.time(sorted.getLast()));
+        String expected = "a median of " + ReportText.time(GOOD) + " at most";
         if (median.compareTo(GOOD) > 0) {
             return median.compareTo(electionTimeout.dividedBy(PART_OF_TIMEOUT)) > 0
                     ? Finding.bad(CHECK, found, expected, "Writes will time out, and leaders change: " + MOVE)
                     : Finding.warning(CHECK, found, expected, "Every write waits that long: " + MOVE);
         }
         return sorted.getLast().compareTo(electionTimeout) > 0
-                ? Finding.warning(CHECK, found, "none above the election timeout of " + Words.time(electionTimeout),
+                ? Finding.warning(CHECK, found,
+                        "none above the election timeout of " + ReportText.time(electionTimeout),
                         "Such a pause costs a leader its place: " + MOVE)
                 : new Finding(Level.GOOD, CHECK, found, expected, "");
     }

@@ -51,17 +51,17 @@ final class MachineCheck {
         long state = settings.roster().store().maxBytes(machine.heap());
         long fitting = AtomixReplicator.fittingStateBytes(machine.heap());
         String found = "a heap of %s in %s of memory, in which the store may hold %s"
-                .formatted(Words.size(machine.heap()), Words.size(machine.memory()), Words.size(state));
+                .formatted(ReportText.size(machine.heap()), ReportText.size(machine.memory()), ReportText.size(state));
         if (machine.heap() + BESIDE_HEAP_BYTES > machine.memory()) {
-            return Finding.bad("memory", found, Words.size(BESIDE_HEAP_BYTES) + " beside the heap",
+            return Finding.bad("memory", found, ReportText.size(BESIDE_HEAP_BYTES) + " beside the heap",
                     "The system would kill the member under load: give it more memory, or its JVM a lower -Xmx.");
         }
         if (state > fitting) {
-            return Finding.warning("memory", found, "a store of at most " + Words.size(fitting),
+            return Finding.warning("memory", found, "a store of at most " + ReportText.size(fitting),
                     "Lower roster.store.max-size, or give the JVM a higher -Xmx.");
         }
         return new Finding(machine.heap() < LEAST_HEAP_BYTES ? Level.WARNING : Level.GOOD, "memory", found,
-                "a heap of " + Words.size(LEAST_HEAP_BYTES) + " or more",
+                "a heap of " + ReportText.size(LEAST_HEAP_BYTES) + " or more",
                 "Give the member more memory, or its JVM a higher -Xmx.");
     }
 

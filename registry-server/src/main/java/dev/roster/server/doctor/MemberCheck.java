@@ -125,15 +125,16 @@ final class MemberCheck {
             case RefusedException refused when refused.isAboutCredentials() -> Finding.bad(CHECK,
                     url + " refuses the credentials with " + refused.getMessage(), expected,
                     "Give those of a reader of the whole cluster: --user with --password-file, or --token-file.");
-            case SSLHandshakeException _ -> Finding.bad(CHECK, url + " is not trusted: " + Words.reason(failure),
+            case SSLHandshakeException _ -> Finding.bad(CHECK, url + " is not trusted: " + ReportText.reason(failure),
                     expected,
                     "Call it by a name in its certificate with --url, and name its authority with --ca-file.");
             case ConnectException _ -> Finding.bad(CHECK, "nobody answers at " + url, expected,
                     "Start that member, or correct --url.");
-            default -> Finding.bad(CHECK, url + " does not answer as a member does: " + Words.reason(failure), expected,
-                    failure instanceof SSLException
-                            ? "Without TLS the address in --url begins with http."
-                            : "Look at its log. With TLS the address in --url begins with https.");
+            default ->
+                Finding.bad(CHECK, url + " does not answer as a member does: " + ReportText.reason(failure), expected,
+                        failure instanceof SSLException
+                                ? "Without TLS the address in --url begins with http."
+                                : "Look at its log. With TLS the address in --url begins with https.");
         };
     }
 
@@ -197,11 +198,12 @@ final class MemberCheck {
         boolean full = member.stateBytes() >= member.maxStateBytes();
         boolean nearly = member.stateBytes() * 100 > member.maxStateBytes() * FULL_PERCENT;
         return List.of(
-                DataCheck.room("disk-room", member.member() + " has " + Words.size(member.diskFreeBytes()) + " free",
+                DataCheck.room("disk-room",
+                        member.member() + " has " + ReportText.size(member.diskFreeBytes()) + " free",
                         member.diskFreeBytes(), member.diskFull()),
                 new Finding(full ? Level.BAD : nearly ? Level.WARNING : Level.GOOD, "store-room",
-                        "%s holds %s of %s".formatted(member.member(), Words.size(member.stateBytes()),
-                                Words.size(member.maxStateBytes())),
+                        "%s holds %s of %s".formatted(member.member(), ReportText.size(member.stateBytes()),
+                                ReportText.size(member.maxStateBytes())),
                         FULL_PERCENT + " % at most",
                         "A full store refuses new data: delete some, or give all members a larger heap"
                                 + " (docs/operating/recovery.md)."));
@@ -248,7 +250,7 @@ final class MemberCheck {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
         } catch (TimeoutException e) {
-            throw new IOException("silence for " + Words.time(PATIENCE));
+            throw new IOException("silence for " + ReportText.time(PATIENCE));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted");

@@ -107,7 +107,7 @@ final class PortCheck {
         try {
             port.open(0);
         } catch (IOException e) {
-            return Finding.bad(CHECK, port + " cannot be opened: " + Words.reason(e), "an address of this machine",
+            return Finding.bad(CHECK, port + " cannot be opened: " + ReportText.reason(e), "an address of this machine",
                     "Set " + port.addressSetting() + " to one, or to 0.0.0.0 for all.");
         }
         try {
@@ -115,7 +115,7 @@ final class PortCheck {
         } catch (IOException e) {
             return memberRuns
                     ? Finding.good(CHECK, port + " is taken", "that, as the member runs")
-                    : Finding.bad(CHECK, port + " cannot be opened: " + Words.reason(e),
+                    : Finding.bad(CHECK, port + " cannot be opened: " + ReportText.reason(e),
                             "a free port, as no member runs with this data directory",
                             (port.number() < 1024 ? "A port below 1024 takes CAP_NET_BIND_SERVICE. " : "")
                                     + "Stop what listens there (ss -tulpn names it), or change " + port.setting()
@@ -144,7 +144,7 @@ final class PortCheck {
             return Finding.warning("peer", member + " has a name that is not known here", expected,
                     "Correct it in roster.cluster.members, or in DNS.");
         } catch (IOException e) {
-            return Finding.warning("peer", member + " is not reached: " + Words.reason(e), expected,
+            return Finding.warning("peer", member + " is not reached: " + ReportText.reason(e), expected,
                     "Start that member; if it runs, look at its roster.cluster.bind-address and at firewalls.");
         }
     }

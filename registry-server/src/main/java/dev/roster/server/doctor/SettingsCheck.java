@@ -142,8 +142,8 @@ final class SettingsCheck {
             ConfigurationProperty property = unbound.getProperty();
             boolean named = property != null && property.getName().equals(unbound.getName());
             return Finding.bad(CHECK, property != null && named
-                    ? said(unbound.getName().toString(), property.getValue().toString(), Words.reason(cause))
-                    : unbound.getName() + ": " + Words.reason(cause), EXPECTED, CORRECT);
+                    ? said(unbound.getName().toString(), property.getValue().toString(), ReportText.reason(cause))
+                    : unbound.getName() + ": " + ReportText.reason(cause), EXPECTED, CORRECT);
         }
         return Finding.bad(CHECK, "they cannot be read: " + cause.getMessage(), EXPECTED,
                 "Ask as the user that runs the server, and name only files that are there.");

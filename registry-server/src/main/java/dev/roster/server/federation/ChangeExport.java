@@ -9,9 +9,9 @@ import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ChangeCursor;
@@ -50,7 +50,7 @@ public final class ChangeExport {
     private final Topology topology;
     private final Supplier<@Nullable String> cluster;
     private final Reauthorization reauthorization;
-    private final Contacts contacts;
+    private final LastContacts contacts;
     private final Duration patience;
 
     /**
@@ -60,7 +60,7 @@ public final class ChangeExport {
      * @param patience for how long a request waits for a change
      */
     public ChangeExport(Store store, Topology topology, Supplier<@Nullable String> cluster,
-            Reauthorization reauthorization, Contacts contacts, Duration patience) {
+            Reauthorization reauthorization, LastContacts contacts, Duration patience) {
         this.store = store;
         this.topology = topology;
         this.cluster = cluster;
@@ -79,7 +79,7 @@ public final class ChangeExport {
      * @throws InvalidArgumentException also if the settings do not name the follower with this caller
      */
     public FollowedChanges answer(Caller caller, FollowRequest request) {
-        Map<String, Place> refused = new TreeMap<>();
+        Map<String, AccessScope> refused = new TreeMap<>();
         List<NamespaceName> services = readable(caller, "services", request.services(), Kind.SERVICES, refused);
         List<NamespaceName> configs = readable(caller, "configs", request.configs(), Kind.ITEMS, refused);
         // A follower has to learn that it may read nothing any more, or it would keep its stand-ins for good.
@@ -115,7 +115,7 @@ public final class ChangeExport {
 
     /** A namespace that is refused must not hold up the others. */
     private static List<NamespaceName> readable(Caller caller, String field, @Nullable List<String> names, Kind kind,
-            Map<String, Place> refused) {
+            Map<String, AccessScope> refused) {
         if (names == null) {
             return List.of();
         }
@@ -125,7 +125,7 @@ public final class ChangeExport {
         }
         List<NamespaceName> namespaces = new ArrayList<>();
         for (NamespaceName namespace : names.stream().distinct().map(NamespaceName::new).toList()) {
-            Place place = Place.every(kind, namespace);
+            AccessScope place = AccessScope.every(kind, namespace);
             if (caller.may(Role.READER, place)) {
                 namespaces.add(namespace);
             } else {

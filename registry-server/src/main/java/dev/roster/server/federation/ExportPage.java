@@ -11,11 +11,11 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
-import dev.roster.server.registry.StandIns;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.store.KeyEvent;
 import java.time.Duration;
@@ -76,7 +76,7 @@ final class ExportPage {
 
     /** What stands in for another data center is not passed on: it would come back. */
     private static @Nullable InstanceOffer offer(@Nullable RegisteredInstance instance) {
-        if (instance == null || !instance.status().isHealthy() || StandIns.isStandIn(instance)) {
+        if (instance == null || !instance.status().isHealthy() || FailoverInstances.isStandIn(instance)) {
             return null;
         }
         Endpoint endpoint = instance.registration().endpoint();

@@ -1,13 +1,13 @@
 package dev.roster.server.federation;
 
-import dev.roster.server.federation.Stored.LinkState;
-import dev.roster.server.federation.Stored.Serving;
+import dev.roster.server.federation.FederationRecords.LinkState;
+import dev.roster.server.federation.FederationRecords.Serving;
+import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.StandIns;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -186,15 +186,15 @@ public final class Failover {
         if (first == null && before == null) {
             return null;
         }
-        Compare ownHealthy = StandIns.ownHealthy(view, service).orElse(null);
+        Compare ownHealthy = FailoverInstances.ownHealthy(view, service).orElse(null);
         String chosen = ownHealthy == null ? first : null;
         if (chosen == null && before == null) {
             return null;
         }
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        StandIns.Step step = chosen == null
-                ? StandIns.step(view, service, "", Map.of(), now)
-                : StandIns.step(view, service, chosen, offered(view, chosen, service), now);
+        FailoverInstances.Step step = chosen == null
+                ? FailoverInstances.step(view, service, "", Map.of(), now)
+                : FailoverInstances.step(view, service, chosen, offered(view, chosen, service), now);
         List<Operation> operations = new ArrayList<>(step.operations());
         String news = null;
         if (chosen == null && step.isLast()) {
@@ -210,7 +210,7 @@ public final class Failover {
             return null;
         }
         List<Compare> compares = new ArrayList<>(step.compares());
-        compares.add(ownHealthy == null ? StandIns.nothingWritten(view, service) : ownHealthy);
+        compares.add(ownHealthy == null ? FailoverInstances.nothingWritten(view, service) : ownHealthy);
         compares.add(FederationKeys.unchanged(view, mark));
         topology.follows().forEach(
                 source -> compares.add(FederationKeys.unchanged(view, FederationKeys.position(source.name()))));
@@ -230,7 +230,8 @@ public final class Failover {
     private static Map<InstanceId, Registration> offered(ReadView view, String datacenter, ServiceKey service) {
         Map<InstanceId, Registration> offered = new LinkedHashMap<>();
         view.read(FederationKeys.instances(datacenter, service), ServiceCatalog.MAX_INSTANCES).keys()
-                .forEach(copy -> offered.put(FederationKeys.readInstance(copy.key()).id(), Stored.readInstance(copy)));
+                .forEach(copy -> offered.put(FederationKeys.readInstance(copy.key()).id(),
+                        FederationRecords.readInstance(copy)));
         return offered;
     }
 }

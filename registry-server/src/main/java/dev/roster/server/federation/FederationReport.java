@@ -8,12 +8,12 @@ import dev.roster.api.federation.ServiceFailover;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ProposedChangeSet;
-import dev.roster.server.federation.Stored.Arrival;
-import dev.roster.server.federation.Stored.Position;
-import dev.roster.server.federation.Stored.Serving;
+import dev.roster.server.federation.FederationRecords.Arrival;
+import dev.roster.server.federation.FederationRecords.Position;
+import dev.roster.server.federation.FederationRecords.Serving;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
@@ -67,7 +67,7 @@ public final class FederationReport {
 
     /** Returns all links. */
     public DataCenters get(Caller caller) {
-        caller.require(Role.READER, Place.EVERYWHERE);
+        caller.require(Role.READER, AccessScope.EVERYWHERE);
         ReadView view = store.view();
         return new DataCenters(topology.name(),
                 topology.follows().stream().map(source -> followed(view, source)).toList(),

@@ -10,8 +10,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.federation.Stored.Arrival;
-import dev.roster.server.federation.Stored.Position;
+import dev.roster.server.federation.FederationRecords.Arrival;
+import dev.roster.server.federation.FederationRecords.Position;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
@@ -72,7 +72,7 @@ public final class Link {
     private final String name;
     private final Topology.Source source;
     private final Remote remote;
-    private final Contacts contacts;
+    private final LastContacts contacts;
     private final Partner partner;
     private @Nullable Progress progress;
 
@@ -121,7 +121,7 @@ public final class Link {
      * @param name of this data center
      */
     public Link(Store store, LongSupplier random, Lock turn, String name, Topology.Source source, Remote remote,
-            Contacts contacts) {
+            LastContacts contacts) {
         this.store = store;
         this.large = new LargeTxn(store, random, FederationKeys.PARTS);
         this.turn = turn;
@@ -292,7 +292,7 @@ public final class Link {
         for (FollowedItem told : page.items()) {
             ItemKey item = new ItemKey(here(source.configs(), told.namespace()), new ItemName(told.name()));
             Key key = FederationKeys.item(source.name(), item);
-            Value copy = told.offer() == null ? null : Stored.item(told.offer());
+            Value copy = told.offer() == null ? null : FederationRecords.item(told.offer());
             named.accept(key, copy);
             if (write(view, key, copy, writes)) {
                 writes.add(arrival(item));
@@ -316,7 +316,7 @@ public final class Link {
             return null;
         }
         try {
-            return Stored
+            return FederationRecords
                     .instance(new Registration(new Endpoint(offer.host(), offer.port(), offer.secure(), offer.ports()),
                             null, offer.warning() ? InstanceStatus.WARNING : InstanceStatus.UP,
                             new Traits(offer.zone(), offer.cluster(), offer.version(), offer.tags(), offer.weight(),

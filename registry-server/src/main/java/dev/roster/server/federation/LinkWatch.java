@@ -2,8 +2,8 @@ package dev.roster.server.federation;
 
 import dev.roster.api.federation.DataCenterLink;
 import dev.roster.api.federation.DataCenterLink.State;
-import dev.roster.server.federation.Contacts.Contact;
-import dev.roster.server.federation.Stored.LinkState;
+import dev.roster.server.federation.FederationRecords.LinkState;
+import dev.roster.server.federation.LastContacts.Contact;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -41,14 +41,14 @@ public final class LinkWatch {
 
     private final Store store;
     private final Topology topology;
-    private final Contacts contacts;
+    private final LastContacts contacts;
     private final InstantSource clock;
     private final Map<Partner, Long> writtenAt = new HashMap<>();
     private volatile @Nullable Long begin;
     private List<String> awaited = List.of();
 
     /** Makes it. */
-    public LinkWatch(Store store, Topology topology, Contacts contacts, InstantSource clock) {
+    public LinkWatch(Store store, Topology topology, LastContacts contacts, InstantSource clock) {
         this.store = store;
         this.topology = topology;
         this.contacts = contacts;

@@ -19,9 +19,9 @@ import dev.roster.server.config.changeset.ProposedChangeSet;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.federation.FederationRecords.Arrival;
+import dev.roster.server.federation.FederationRecords.Position;
 import dev.roster.server.federation.LocalSecrets.HeldException;
-import dev.roster.server.federation.Stored.Arrival;
-import dev.roster.server.federation.Stored.Position;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -208,7 +208,8 @@ public final class Promotion {
 
         private @Nullable ItemChange change(ItemKey item) throws HeldException {
             Release local = new ConfigView(view).findRelease(item).orElse(null);
-            ItemOffer offer = view.find(FederationKeys.item(source.name(), item)).map(Stored::readItem).orElse(null);
+            ItemOffer offer = view.find(FederationKeys.item(source.name(), item)).map(FederationRecords::readItem)
+                    .orElse(null);
             if (offer == null) {
                 return local == null
                         ? null

@@ -55,7 +55,7 @@ public final class ChangeFeed {
     }
 
     /** Returns everything of an interest as this member's replica shows it now. */
-    public Snapshot snapshot(Caller caller, Interest interest) {
+    public Snapshot snapshot(Caller caller, WatchSelection interest) {
         requireReader(caller, interest);
         ReadView view = store.view();
         RegistryView registry = new RegistryView(view);
@@ -67,11 +67,11 @@ public final class ChangeFeed {
                 keys(view, interest.keys()));
     }
 
-    private static List<KeysStatus> keys(ReadView view, List<KeyInterest> interests) {
+    private static List<KeysStatus> keys(ReadView view, List<KeySelection> interests) {
         List<KeysStatus> all = new ArrayList<>();
         int count = 0;
         long bytes = 0;
-        for (KeyInterest interest : interests) {
+        for (KeySelection interest : interests) {
             Tree tree = interest.tree();
             List<KeyValue> keys = view.read(tree.stored(interest.range()), MAX_SNAPSHOT_KEYS + 1).keys();
             count += keys.size();
@@ -92,7 +92,7 @@ public final class ChangeFeed {
      * @throws dev.roster.server.store.StoreException.RevisionAheadException if this member's replica has not reached {@code after}
      * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller may do less than when it was let in
      */
-    public Subscription follow(Caller caller, Interest interest, long after, ChangeListener listener) {
+    public Subscription follow(Caller caller, WatchSelection interest, long after, ChangeListener listener) {
         requireReader(caller, interest);
         List<KeyRange> conditions = reauthorization.ranges(caller);
         List<KeyRange> ranges = new ArrayList<>(conditions);
@@ -102,7 +102,7 @@ public final class ChangeFeed {
             ranges.add(GrayChanges.range(item));
         });
         interest.keys().forEach(keys -> ranges.add(keys.tree().stored(keys.range())));
-        List<Tree> trees = interest.keys().stream().map(KeyInterest::tree).distinct().toList();
+        List<Tree> trees = interest.keys().stream().map(KeySelection::tree).distinct().toList();
         trees.forEach(tree -> tree.checkKept(store.view(), after));
         Guard guard = new Guard(new Decoder(listener, interest.client(), trees, store::view, shared), conditions,
                 () -> reauthorization.holds(caller), listener::onDismissed);
@@ -117,7 +117,7 @@ public final class ChangeFeed {
         return new WatchSubscription(watch);
     }
 
-    private static void requireReader(Caller caller, Interest interest) {
+    private static void requireReader(Caller caller, WatchSelection interest) {
         interest.services().forEach(service -> caller.require(Role.READER, service.place()));
         interest.items().forEach(item -> caller.require(Role.READER, item.place()));
         interest.keys().forEach(keys -> keys.tree().require(caller, Tree.READ, keys.range()));
@@ -295,7 +295,7 @@ public final class ChangeFeed {
     public record KeyChange(NamespaceName namespace, KeyEvent event) {}
 
     /** The keys that there are in a range, in key order. */
-    public record KeysStatus(KeyInterest interest, List<KeyValue> keys) {}
+    public record KeysStatus(KeySelection interest, List<KeyValue> keys) {}
 
     /**
      * Receives what a subscription sees. Calls come one at a time, in the order of revisions, on a thread of the store that

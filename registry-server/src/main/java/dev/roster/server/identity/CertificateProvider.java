@@ -2,9 +2,9 @@ package dev.roster.server.identity;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.ExternalIdentity;
+import dev.roster.server.security.ExternalIdentity.Workload;
 import dev.roster.server.security.Provider;
-import dev.roster.server.security.Voucher;
-import dev.roster.server.security.Voucher.Workload;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -41,19 +41,19 @@ public final class CertificateProvider implements Provider {
     }
 
     @Override
-    public Optional<Voucher> identify(Credentials credentials) {
+    public Optional<ExternalIdentity> identify(Credentials credentials) {
         return known(credentials);
     }
 
     @Override
-    public Optional<Voucher> known(Credentials credentials) {
+    public Optional<ExternalIdentity> known(Credentials credentials) {
         if (!(credentials instanceof Credentials.Certificate shown)) {
             return Optional.empty();
         }
         List<String> names = names(shown.certificate());
         return applications.stream().flatMap(rule -> names.stream().flatMap(name -> rule.find(name).stream()))
                 .findFirst().map(application -> new Workload(NAME, application,
-                        Workloads.secretsOf(application, secrets), shown.certificate().getNotAfter().toInstant()));
+                        WorkloadTokens.secretsOf(application, secrets), shown.certificate().getNotAfter().toInstant()));
     }
 
     /** Authorities check alternative names, and not always the common name beside them. */

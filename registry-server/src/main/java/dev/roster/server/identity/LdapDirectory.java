@@ -3,7 +3,7 @@ package dev.roster.server.identity;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.Directory;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.roster.server.identity;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import dev.roster.server.security.Voucher;
+import dev.roster.server.security.ExternalIdentity;
 import java.time.Instant;
 
 /** Says for whom a token is that was found valid. */
-public sealed interface Subject permits People, Workloads {
+public sealed interface Subject permits UserTokens, WorkloadTokens {
 
     /**
      * Returns them.
@@ -14,5 +14,5 @@ public sealed interface Subject permits People, Workloads {
      * @param end until when the token is valid
      * @throws IllegalArgumentException if the claims do not say it, with what is missing
      */
-    Voucher of(String provider, JWTClaimsSet claims, Instant end);
+    ExternalIdentity of(String provider, JWTClaimsSet claims, Instant end);
 }

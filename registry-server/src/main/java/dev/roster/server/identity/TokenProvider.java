@@ -18,8 +18,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.Provider;
-import dev.roster.server.security.Voucher;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,7 +57,7 @@ public final class TokenProvider implements Provider {
     private final SigningKeys keys;
     private final InstantSource clock;
     private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
-    private final Cache<ByteBuffer, Voucher> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN)
+    private final Cache<ByteBuffer, ExternalIdentity> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN)
             .expireAfterWrite(SigningKeys.FRESH).build();
     private final Counter refused;
 
@@ -110,23 +110,23 @@ public final class TokenProvider implements Provider {
     }
 
     @Override
-    public Optional<Voucher> known(Credentials credentials) {
+    public Optional<ExternalIdentity> known(Credentials credentials) {
         return credentials instanceof Credentials.Bearer bearer ? known(digest(bearer)) : Optional.empty();
     }
 
-    private Optional<Voucher> known(ByteBuffer digest) {
+    private Optional<ExternalIdentity> known(ByteBuffer digest) {
         return Optional.ofNullable(known.getIfPresent(digest))
                 .filter(voucher -> clock.instant().isBefore(voucher.end()));
     }
 
     @Override
-    public Optional<Voucher> identify(Credentials credentials) {
+    public Optional<ExternalIdentity> identify(Credentials credentials) {
         if (!(credentials instanceof Credentials.Bearer bearer)) {
             return Optional.empty();
         }
         ByteBuffer digest = digest(bearer);
         return known(digest).or(() -> parse(bearer).map(token -> {
-            Voucher voucher = check(token);
+            ExternalIdentity voucher = check(token);
             known.put(digest, voucher);
             return voucher;
         }));
@@ -145,7 +145,7 @@ public final class TokenProvider implements Provider {
         }
     }
 
-    private Voucher check(JWT token) {
+    private ExternalIdentity check(JWT token) {
         try {
             JWTClaimsSet claims = processor.process(token, null);
             Instant end = claims.getExpirationTime().toInstant();

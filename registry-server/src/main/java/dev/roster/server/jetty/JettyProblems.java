@@ -1,8 +1,9 @@
 package dev.roster.server.jetty;
 
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.web.MalformedAddress;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.ProblemWriter;
+import dev.roster.server.web.WebProblems;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
@@ -51,7 +52,7 @@ public final class JettyProblems extends ErrorHandler {
         }
         ProblemReport report = status == HttpStatus.BAD_REQUEST_400 && path.contains("//")
                 ? ProblemReport.ofRefusedPath(path)
-                : ProblemReport.ofStatus(status);
+                : WebProblems.ofStatus(status);
         byte[] body = problems.encode(report, path, null);
         response.setStatus(report.kind().status());
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, ProblemWriter.MEDIA_TYPE);

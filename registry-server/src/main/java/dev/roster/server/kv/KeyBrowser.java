@@ -125,7 +125,7 @@ public final class KeyBrowser {
         List<KeyRange> visible = caller.allowedKeys(Tree.READ, tree.namespace(), range).stream().map(tree::stored)
                 .toList();
         return Outcome.await(scans.run(view, visible, () -> {
-            Tally tally = new Tally(tree);
+            TreeCounts tally = new TreeCounts(tree);
             visible.forEach(part -> tally.count(view, part));
             return tally.size();
         }));

@@ -41,7 +41,7 @@ public final class KeyQuota {
     private final Store store;
     private final LongSupplier stateBytes;
     private final long ceiling;
-    private final ConcurrentMap<Tree, Tally> tallies = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Tree, TreeCounts> tallies = new ConcurrentHashMap<>();
 
     /**
      * What counts towards a quota.
@@ -78,7 +78,7 @@ public final class KeyQuota {
         long keys = 0;
         long bytes = 0;
         for (Tree tree : Tree.allOf(namespace)) {
-            Tally tally = tally(tree);
+            TreeCounts tally = tally(tree);
             KeyBrowser.TreeSize size = tally.size();
             keys += size.keys() + tally.leases();
             bytes += size.bytes();
@@ -91,11 +91,11 @@ public final class KeyQuota {
         return tally(tree).size();
     }
 
-    private Tally tally(Tree tree) {
+    private TreeCounts tally(Tree tree) {
         if (tallies.size() > MAX_TALLIES) {
             tallies.clear();
         }
-        Tally tally = tallies.computeIfAbsent(tree, Tally::new);
+        TreeCounts tally = tallies.computeIfAbsent(tree, TreeCounts::new);
         tally.catchUp(store);
         return tally;
     }

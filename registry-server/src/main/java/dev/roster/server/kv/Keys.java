@@ -82,7 +82,7 @@ public final class Keys {
         tree.require(caller, Tree.READ, query.range());
         KeyQuery stored = query.in(tree.stored(query.range()));
         return view(linearizable).thenCompose(view -> scans.run(view, List.of(stored.range()),
-                () -> new Found(new Answer(store, tree, view).find(stored, at), view.revision())));
+                () -> new Found(new BoundedRead(store, tree, view).find(stored, at), view.revision())));
     }
 
     private CompletableFuture<ReadView> view(boolean linearizable) {
@@ -107,7 +107,7 @@ public final class Keys {
         }
         return view(linearizable).thenCompose(view -> scans.run(view, checked.ranges(), () -> {
             checked.checkSpan(view);
-            return new Answer(store, tree, view).evaluate(txn);
+            return new BoundedRead(store, tree, view).evaluate(txn);
         }));
     }
 
@@ -158,7 +158,7 @@ public final class Keys {
             txn.running(view).forEach(operation -> checkWritable(txn.tree(), operation, view));
         }
         if (txn.reads()) {
-            new Answer(store, txn.tree(), view).evaluate(txn.asked());
+            new BoundedRead(store, txn.tree(), view).evaluate(txn.asked());
         }
         return txn;
     }
@@ -186,7 +186,7 @@ public final class Keys {
     private CompletableFuture<TxnResult> answer(TreeTxn txn, TxnResult logged) {
         return CompletableFuture.completedFuture(logged.revision()).thenApply(store::viewAt)
                 .thenCompose(view -> scans.run(view, txn.ranges(),
-                        () -> new Answer(store, txn.tree(), view).complete(txn.asked(), logged)))
+                        () -> new BoundedRead(store, txn.tree(), view).complete(txn.asked(), logged)))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Steps.causeOf(failure);
                     return CompletableFuture

@@ -2,8 +2,8 @@ package dev.roster.server.kv;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -133,7 +133,7 @@ public final class Tree {
 
     /** Refuses a caller that has a role on no key at all. */
     public void requireSomewhere(Caller caller, Role needed) {
-        caller.requireSomewhere(needed, namespace, Place.Kind.KV);
+        caller.requireSomewhere(needed, namespace, AccessScope.Kind.KV);
     }
 
     /** Refuses a revision before the one that the tree was compacted to, with {@link RevisionCompactedException}. */

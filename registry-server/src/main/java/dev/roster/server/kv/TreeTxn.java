@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A transaction of a client, checked against grants and limits in all its branches, and what the log gets of it.
  *
  * <p>The log gets compares and writes only. Results are encoded and remembered by every replica, so reads of ranges in the log would let
- * one client fill the memory of all members. The member that was asked reads them from the history instead, see {@link Answer}. Each
+ * one client fill the memory of all members. The member that was asked reads them from the history instead, see {@link BoundedRead}. Each
  * branch ends with guards, which have the store refuse it for a lease of others, or for a revision that cannot be read.
  */
 final class TreeTxn {

@@ -4,8 +4,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Store;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public final class Notifier implements AutoCloseable {
     private final HttpSender sender;
     private final EventReader events;
     private final List<Outbox> outboxes;
-    private final LeaderQuestions questions;
+    private final LeaderRpc questions;
     private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
     /**
@@ -80,7 +80,7 @@ public final class Notifier implements AutoCloseable {
                 clock.instant());
         this.outboxes = settings.receivers().stream().map(one -> new Outbox(one, http, clock, random, metrics))
                 .toList();
-        this.questions = new LeaderQuestions(peers, outboxes);
+        this.questions = new LeaderRpc(peers, outboxes);
     }
 
     /** Notices what has happened, and sends what is due or asks the leader about it. */
@@ -102,7 +102,7 @@ public final class Notifier implements AutoCloseable {
 
     /** Tells an admin how the receivers stand. It may wait for the leader. */
     public States states(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ClusterState state = cluster.state();
         return Optional.ofNullable(state.leader()).filter(_ -> !state.isLedByMember())
                 .flatMap(leader -> questions.askStates(leader).map(states -> new States(leader, states)))
@@ -115,7 +115,7 @@ public final class Notifier implements AutoCloseable {
      * @param name of the receiver, null for all
      */
     public List<Tested> test(Caller caller, @Nullable String name) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         List<Receiver> all = outboxes.stream().map(Outbox::receiver).toList();
         List<Receiver> chosen = all.stream().filter(one -> name == null || one.name().equals(name)).toList();
         if (chosen.isEmpty()) {

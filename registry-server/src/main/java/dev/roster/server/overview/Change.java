@@ -5,7 +5,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.registry.InstanceChange;
-import dev.roster.server.registry.Interventions.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import java.time.Instant;
 /** Something that has changed in a namespace. */
 public sealed interface Change {

@@ -13,8 +13,8 @@ import dev.roster.server.registry.InstanceAddresses;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.ReadView;
@@ -65,7 +65,7 @@ public final class Search {
     private void findInRegistry(RegistryView registry, Caller caller, Question question, Found found) {
         NamespaceName only = question.namespace();
         List<ServiceHealth> readable = (only == null ? registry.namespaces().stream() : Stream.of(only))
-                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.SERVICES))
+                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES))
                 .flatMap(namespace -> survey.byName(namespace).stream())
                 .filter(service -> caller.may(Role.READER, service.key().place())).toList();
         question.named(readable, service -> service.key().name().value())

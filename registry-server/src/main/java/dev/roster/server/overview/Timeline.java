@@ -12,8 +12,8 @@ import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Store;
 import java.time.Duration;
@@ -56,14 +56,14 @@ public final class Timeline {
         caller.requireSomewhere(Role.READER, namespace, null);
         InvalidArgumentException.checkRange("limit", limit, 1, MAX_LIMIT);
         List<Change> changes = new ArrayList<>();
-        if (caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.ITEMS)) {
+        if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)) {
             changes.addAll(ofItems(caller, namespace, limit));
             Stream.concat(grayReleases.active(caller, namespace).stream(),
                     grayReleases.lastEnded(caller, namespace, limit).stream())
                     .forEach(release -> release.timeline()
                             .forEach(event -> changes.add(new Change.OfGrayRelease(event.at(), release, event))));
         }
-        if (caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.SERVICES)) {
+        if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
             hosts.list(caller, namespace).hosts().forEach(host -> changes.add(new Change.OfHost(host.at(), host)));
             history.latest(caller, namespace, limit).forEach(service -> changes.addAll(together(service.changes())));
         }

@@ -3,7 +3,7 @@ package dev.roster.server.protocol;
 import dev.roster.server.security.Role;
 
 /**
- * One kind of call of a protocol, as far as the {@link Gate} has to know it. Made once, by the factories.
+ * One kind of call of a protocol, as far as the {@link CallPipeline} has to know it. Made once, by the factories.
  *
  * @param name in metrics, such as {@code kv.put}; never made of what a caller sends
  * @param trace what the audit log tells of it

@@ -29,7 +29,7 @@ public final class ProtocolAudit {
     private final Map<List<String>, Integer> entries = new ConcurrentHashMap<>();
 
     /** Not by address or token, of which one application may have thousands. */
-    private record Alike(Gate gate, String caller, String action, String outcome) {}
+    private record Alike(CallPipeline gate, String caller, String action, String outcome) {}
 
     private record Sum(Caller last, long untold) {}
 
@@ -67,7 +67,7 @@ public final class ProtocolAudit {
         log.record(act, outcome);
     }
 
-    void count(Gate gate, Caller caller, String action, Supplier<Map<String, String>> target, String outcome) {
+    void count(CallPipeline gate, Caller caller, String action, Supplier<Map<String, String>> target, String outcome) {
         Sum sum = sums.compute(new Alike(gate, caller.name(), action, outcome), (_, before) -> {
             if (before != null) {
                 return new Sum(caller, before.untold + 1);

@@ -1,6 +1,6 @@
 /**
  * What the protocols of other systems share. Each has a package below this one, and takes every call through its
- * {@link dev.roster.server.protocol.Gate}: who calls, their share, the audit log, metrics.
+ * {@link dev.roster.server.protocol.CallPipeline}: who calls, their share, the audit log, metrics.
  *
  * <p>Must know no protocol's messages, no feature and no transport.
  */

@@ -54,7 +54,7 @@ public final class ConsulTraits {
 
     /** Returns its tags as they were written. */
     public static List<String> tags(RegisteredInstance instance) {
-        return Declared.tagsOf(instance);
+        return ForeignRegistration.tagsOf(instance);
     }
 
     /** Returns its port, 0 if it was registered without one. */

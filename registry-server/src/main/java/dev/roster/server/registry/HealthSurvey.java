@@ -1,11 +1,11 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.Concern.Need;
-import dev.roster.server.registry.HealthQuestion.Position;
+import dev.roster.server.registry.HealthIssue.Need;
+import dev.roster.server.registry.HealthQuery.Position;
 import dev.roster.server.registry.ServiceHealth.Distribution;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -67,7 +67,7 @@ public final class HealthSurvey {
      * @param limit most services wanted, 1 or more
      * @param after the last service of the page before, null for the first page
      */
-    public Listing list(Caller caller, NamespaceName namespace, HealthQuestion question, int limit,
+    public Listing list(Caller caller, NamespaceName namespace, HealthQuery question, int limit,
             @Nullable Position after) {
         caller.requireSomewhere(Role.READER, namespace, Kind.SERVICES);
         Survey survey = survey(namespace);
@@ -81,7 +81,7 @@ public final class HealthSurvey {
         return new Listing(survey.revision().value(), wanted.size(), begin, wanted.subList(begin, end),
                 needs(filter(found, question::hasOwner)), owners(filter(found, question::hasNeed)),
                 found.isEmpty() && question.names().isEmpty()
-                        ? NearNames.of(question.contains(),
+                        ? NameSuggestions.of(question.contains(),
                                 filter(survey.byName(), service -> caller.may(Role.READER, service.key().place()))
                                         .stream().map(service -> service.key().name().value()))
                         : List.of());
@@ -111,7 +111,7 @@ public final class HealthSurvey {
     /** What was found in a namespace at a revision. */
     private record Survey(Revision revision, Map<ServiceName, Judged> services, List<ServiceHealth> byName,
             List<ServiceHealth> byNeed) {
-        private static final HealthQuestion ALL = new HealthQuestion("", null, null, false);
+        private static final HealthQuery ALL = new HealthQuery("", null, null, false);
 
         static Survey of(Revision revision, Map<ServiceName, Judged> services) {
             List<ServiceHealth> byName = services.values().stream().map(Judged::health).toList();
@@ -176,7 +176,7 @@ public final class HealthSurvey {
             Judged known = before.get(service.name());
             judged.put(service.name(), known != null && known.latest() == latest && known.keys() == end - begin
                     ? known
-                    : new Judged(latest, end - begin, ServiceJudge.judge(
+                    : new Judged(latest, end - begin, HealthEvaluator.judge(
                             RegistryView.service(service, view.revision().value(), all.subList(begin, end)))));
         }
         return judged;

@@ -3,13 +3,13 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.InstanceFilter.Equal;
 import dev.roster.server.registry.InstanceFilter.Named;
-import dev.roster.server.registry.Interventions.HostMaintenance;
 import dev.roster.server.registry.OperatorActions.Changes;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -72,7 +72,7 @@ public final class HostMaintenances {
      * @throws TooManyHostsException if {@link #MAX_HOSTS} others are in maintenance
      */
     public Changes begin(Caller caller, NamespaceName namespace, String host, String reason) {
-        caller.require(Role.EDITOR, Place.every(Kind.SERVICES, namespace));
+        caller.require(Role.EDITOR, AccessScope.every(Kind.SERVICES, namespace));
         HostMaintenance maintenance = new HostMaintenance(host, reason, caller.name(), clock.instant());
         Key key = RegistryKeys.ofHost(namespace, host);
         ReadView view = store.view();
@@ -86,7 +86,7 @@ public final class HostMaintenances {
 
     /** Ends the maintenance of a host; nothing happens if there is none. */
     public Changes end(Caller caller, NamespaceName namespace, String host) {
-        caller.require(Role.EDITOR, Place.every(Kind.SERVICES, namespace));
+        caller.require(Role.EDITOR, AccessScope.every(Kind.SERVICES, namespace));
         Key key = RegistryKeys.ofHost(namespace, host);
         Outcome.await(store.commit(Txn.of(new DeleteKeys(key).withoutPrevious())));
         return mark(namespace, host, null, Compare.absent(key));
@@ -94,7 +94,7 @@ public final class HostMaintenances {
 
     /** Tells what would become of the instances of a host if its maintenance began now, or ended. Nothing is changed. */
     public Changes preview(Caller caller, NamespaceName namespace, String host, boolean end) {
-        caller.require(Role.EDITOR, Place.every(Kind.SERVICES, namespace));
+        caller.require(Role.EDITOR, AccessScope.every(Kind.SERVICES, namespace));
         HostMaintenance maintenance = new HostMaintenance(host, "", caller.name(), clock.instant());
         RegistryView view = new RegistryView(store.view());
         return new Changes(view.revision(),

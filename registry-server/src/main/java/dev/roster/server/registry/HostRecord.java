@@ -1,7 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.Interventions.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;

@@ -1,7 +1,7 @@
 package dev.roster.server.registry;
 
-import dev.roster.server.registry.Interventions.HostMaintenance;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface InstanceAction {
 
     /** Returns what is decided about the instance after it, empty if it is removed. */
-    Optional<Interventions> applyTo(Interventions before);
+    Optional<OperatorOverrides> applyTo(OperatorOverrides before);
 
     /**
      * Has an operator's word count, in place of the word before.
@@ -22,8 +22,8 @@ public sealed interface InstanceAction {
      */
     record Overrule(OperatorOverride word) implements InstanceAction {
         @Override
-        public Optional<Interventions> applyTo(Interventions before) {
-            return Optional.of(new Interventions(word, before.maintenance()));
+        public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
+            return Optional.of(new OperatorOverrides(word, before.maintenance()));
         }
     }
 
@@ -41,10 +41,10 @@ public sealed interface InstanceAction {
         }
 
         @Override
-        public Optional<Interventions> applyTo(Interventions before) {
+        public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
             OperatorOverride old = before.override();
             if (old == null) {
-                return Optional.of(new Interventions(word, before.maintenance()));
+                return Optional.of(new OperatorOverrides(word, before.maintenance()));
             }
             Map<String, String> metadata = new HashMap<>(old.metadata());
             metadata.putAll(word.metadata());
@@ -53,22 +53,22 @@ public sealed interface InstanceAction {
                     word.at());
             boolean said = both.status() == old.status() && Objects.equals(both.weight(), old.weight())
                     && both.metadata().equals(old.metadata());
-            return Optional.of(said ? before : new Interventions(both, before.maintenance()));
+            return Optional.of(said ? before : new OperatorOverrides(both, before.maintenance()));
         }
     }
 
     /** Takes an operator's word back. */
     record Release() implements InstanceAction {
         @Override
-        public Optional<Interventions> applyTo(Interventions before) {
-            return Optional.of(new Interventions(null, before.maintenance()));
+        public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
+            return Optional.of(new OperatorOverrides(null, before.maintenance()));
         }
     }
 
     /** Removes the instance. */
     record Remove() implements InstanceAction {
         @Override
-        public Optional<Interventions> applyTo(Interventions before) {
+        public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
             return Optional.empty();
         }
     }
@@ -80,7 +80,7 @@ public sealed interface InstanceAction {
      */
     record Maintain(@Nullable HostMaintenance maintenance) implements InstanceAction {
         @Override
-        public Optional<Interventions> applyTo(Interventions before) {
+        public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
             return Optional.of(before.during(maintenance));
         }
     }

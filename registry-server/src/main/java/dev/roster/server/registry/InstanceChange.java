@@ -60,7 +60,7 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
 
     private static InstanceChange of(RegisteredInstance instance, Instant at, Kind kind,
             @Nullable InstanceStatus before, long revision) {
-        ServiceJudge.Reason reason = ServiceJudge.reason(instance);
+        HealthEvaluator.Reason reason = HealthEvaluator.reason(instance);
         return new InstanceChange(instance.key(), at, kind, before, instance.status(), instance.statusSource(),
                 instance.weight(), versionOf(instance), reason.check(), reason.detail(), reason.by(), revision);
     }

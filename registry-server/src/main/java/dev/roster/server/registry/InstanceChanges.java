@@ -88,7 +88,7 @@ final class InstanceChanges {
     }
 
     private static @Nullable Change plan(RegisteredInstance instance, InstanceAction action, Instant now) {
-        Optional<Interventions> after = action.applyTo(instance.interventions());
+        Optional<OperatorOverrides> after = action.applyTo(instance.interventions());
         if (after.isEmpty()) {
             return new Change(instance, null);
         }

@@ -66,7 +66,7 @@ final class InstanceCount {
         long counted = view.count(range);
         if (counted >= most) {
             // Stand-ins must not keep out the instance that would replace them.
-            counted -= StandIns.count(view, range);
+            counted -= FailoverInstances.count(view, range);
         }
         if (counted < least) {
             counts.remove(range);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>How a report expires</h2>
  * Beside its instance a reported check has a key of its own, attached to a lease with the time to live of the check. A report
- * renews it. The key is gone when the lease has ended: {@link LapsedReports}, or else whoever judges the instance,
+ * renews it. The key is gone when the lease has ended: {@link ExpiredCheckReports}, or else whoever judges the instance,
  * then records that the check is critical. So deadlines of reports are held back, and outlive members, as those of
  * instances do.
  */
@@ -50,7 +50,7 @@ public final class InstanceHealth {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final InstanceUpdates updates;
-    private final ReasonPace reasons;
+    private final ReasonThrottle reasons;
 
     /**
      * Makes it.
@@ -63,7 +63,7 @@ public final class InstanceHealth {
         this.clock = clock;
         this.random = random;
         this.updates = new InstanceUpdates(store);
-        this.reasons = new ReasonPace(clock);
+        this.reasons = new ReasonThrottle(clock);
     }
 
     /**

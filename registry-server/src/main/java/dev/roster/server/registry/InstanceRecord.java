@@ -1,8 +1,8 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.Interventions.HostMaintenance;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
@@ -125,7 +125,7 @@ final class InstanceRecord {
         Registration registration = new Registration(endpoint, ttl, status, traits,
                 checks.stream().map(CheckState::check).toList(),
                 reader.version() >= 4 && reader.flag("origin") ? origin(reader) : null);
-        Interventions interventions = interventions(reader);
+        OperatorOverrides interventions = interventions(reader);
         Instant registeredAt = reader.instant("registeredAt");
         Instant statusSince = reader.instant("statusSince");
         boolean isVersion2 = reader.version() == 2;
@@ -139,7 +139,7 @@ final class InstanceRecord {
     private static void writeOrigin(ValueWriter writer, @Nullable Origin origin) {
         writer.flag(origin != null);
         if (origin != null) {
-            Declared declared = origin.declared();
+            ForeignRegistration declared = origin.declared();
             writer.text(origin.protocol())
                     .text(declared.service()).text(declared.id()).text(declared.host()).number(declared.port())
                     .texts(declared.tags()).textMap(declared.metadata())
@@ -149,7 +149,8 @@ final class InstanceRecord {
 
     private static Origin origin(ValueReader reader) {
         String protocol = reader.text("protocol");
-        Declared declared = new Declared(reader.text("service"), reader.text("id"), reader.text("host"), port(reader),
+        ForeignRegistration declared = new ForeignRegistration(reader.text("service"), reader.text("id"),
+                reader.text("host"), port(reader),
                 reader.texts("tags"), reader.textMap("metadata"));
         // The index keeps every instance, and all have the same few names of details.
         Map<String, String> details = new HashMap<>();
@@ -178,7 +179,7 @@ final class InstanceRecord {
         return Math.toIntExact(reader.number("port"));
     }
 
-    private static void write(ValueWriter writer, Interventions interventions) {
+    private static void write(ValueWriter writer, OperatorOverrides interventions) {
         OperatorOverride override = interventions.override();
         writer.flag(override != null);
         if (override != null) {
@@ -191,10 +192,10 @@ final class InstanceRecord {
         }
     }
 
-    private static Interventions interventions(ValueReader reader) {
+    private static OperatorOverrides interventions(ValueReader reader) {
         @Nullable
         OperatorOverride override = reader.flag("override") ? override(reader) : null;
-        return new Interventions(override, reader.flag("maintenance") ? maintenance(reader) : null);
+        return new OperatorOverrides(override, reader.flag("maintenance") ? maintenance(reader) : null);
     }
 
     /** Writes what is also the record of a host. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client of another registry said of an instance and Roster has no word for. Made by {@link Declared#origin}. Whoever may read
+ * What the client of another registry said of an instance and Roster has no word for. Made by {@link ForeignRegistration#origin}. Whoever may read
  * the instance sees it.
  *
  * @param protocol label of the protocol by which it was registered
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param details whatever else the protocol needs for its answers
  * @param aliases texts by which the protocol finds the instance, to {@value #MAX_ALIASES}; instances may share them
  */
-public record Origin(String protocol, Declared declared, Map<String, String> details, Set<String> aliases) {
+public record Origin(String protocol, ForeignRegistration declared, Map<String, String> details, Set<String> aliases) {
 
     /** Most bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
     public static final int MAX_BYTES = 65_536;

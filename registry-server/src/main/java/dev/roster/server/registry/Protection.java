@@ -18,7 +18,7 @@ public record Protection(double threshold, int healthy, int serving) {
         int healthy = 0;
         int serving = 0;
         for (RegisteredInstance instance : instances) {
-            if (StandIns.isStandIn(instance)) {
+            if (FailoverInstances.isStandIn(instance)) {
                 continue;
             }
             InstanceStatus status = instance.status();

@@ -1,6 +1,6 @@
 package dev.roster.server.registry;
 
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision store revision of the last change of anything here
  */
 public record RegisteredInstance(InstanceKey key, Registration registration, List<CheckState> checks,
-        Interventions interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
+        OperatorOverrides interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
         Stability stability, long revision) {
     public RegisteredInstance {
         checks = List.copyOf(checks);
@@ -33,7 +33,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     static RegisteredInstance of(InstanceKey key, Registration registration, Instant now) {
         return new RegisteredInstance(key, registration,
                 registration.checks().stream().map(check -> CheckState.initial(check, now)).toList(),
-                Interventions.NONE, now, now, now, Stability.STEADY, 0);
+                OperatorOverrides.NONE, now, now, now, Stability.STEADY, 0);
     }
 
     /** Returns the status that counts. */
@@ -118,7 +118,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     }
 
     /** Returns the same after people have decided something else about it. */
-    RegisteredInstance with(Interventions other, Instant now) {
+    RegisteredInstance with(OperatorOverrides other, Instant now) {
         return dated(
                 new RegisteredInstance(key, registration, checks, other, registeredAt, now, now, stability, revision));
     }

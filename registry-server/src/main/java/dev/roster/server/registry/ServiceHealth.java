@@ -1,6 +1,6 @@
 package dev.roster.server.registry;
 
-import dev.roster.server.registry.Concern.Need;
+import dev.roster.server.registry.HealthIssue.Need;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param words what a search looks at, in lower case
  * @param addresses what a search for instances looks at
  */
-public record ServiceHealth(ServiceKey key, @Nullable Concern concern, int instances, int healthy,
+public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int instances, int healthy,
         Distribution versions,
         Distribution zones, @Nullable Instant changedAt, @Nullable String owner, String words,
         InstanceAddresses addresses) {

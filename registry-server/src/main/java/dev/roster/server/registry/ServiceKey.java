@@ -1,8 +1,8 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
-import dev.roster.server.security.Place;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 
 /**
  * Names a service.
@@ -13,8 +13,8 @@ import dev.roster.server.security.Place;
 public record ServiceKey(NamespaceName namespace, ServiceName name) {
 
     /** Returns where it is, for the decision who may do something to it. */
-    public Place place() {
-        return Place.of(Kind.SERVICES, namespace, name.value());
+    public AccessScope place() {
+        return AccessScope.of(Kind.SERVICES, namespace, name.value());
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Brings one file up to date, once or whenever what it shows has changed. One thread does that; threads of the client only note
  * changes. A change of a service is not acknowledged before an attempt that began after it has succeeded.
  */
-final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
+final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FileKeeper.class);
 
     private static final Duration LOOK_AT_STREAM = Duration.ofSeconds(1);
@@ -25,7 +25,7 @@ final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
     private final FileDefinition file;
     private final RosterClient client;
     private final LongSupplier nanoTime;
-    private final FollowedInputs inputs;
+    private final WatchedInputs inputs;
     private final Destination destination;
     private volatile FileReport report;
     private volatile int keptServices;
@@ -51,7 +51,7 @@ final class FileKeeper implements FollowedInputs.Changes, AutoCloseable {
         this.report = new FileReport(file.name(), file.to(), Outcome.WAITING,
                 file.to() + " has not been rendered yet.");
         this.behindSince = nanoTime.getAsLong();
-        this.inputs = new FollowedInputs(client, file, this);
+        this.inputs = new WatchedInputs(client, file, this);
     }
 
     FileReport report() {

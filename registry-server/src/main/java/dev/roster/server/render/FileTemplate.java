@@ -124,7 +124,7 @@ final class FileTemplate {
     private static RenderFailure failure(TemplateException e, TemplateFunctions functions) {
         String place = e.getTemplateSourceName() + ", line " + e.getLineNumber() + ": ";
         return switch (e) {
-            case TemplateRefusal refusal -> failure(place + e.getMessageWithoutStackTop() + refusal.value()
+            case TemplateError refusal -> failure(place + e.getMessageWithoutStackTop() + refusal.value()
                     .flatMap(functions::ownerOf)
                     .map(owner -> ". The value is of the instance '" + owner.id() + "' of '" + owner.service() + "'")
                     .orElse(""));

@@ -26,9 +26,9 @@ final class FollowedKeys implements KeyListener, AutoCloseable {
     }
 
     /** Returns the keys in their order; empty until a server has told them. */
-    synchronized Optional<List<KeyEntry>> current() throws TemplateRefusal {
+    synchronized Optional<List<KeyEntry>> current() throws TemplateError {
         if (refusal != null && !watch.status().connected()) {
-            throw new TemplateRefusal("the server refuses the keys: " + refusal.getMessage());
+            throw new TemplateError("the server refuses the keys: " + refusal.getMessage());
         }
         return told ? Optional.of(List.copyOf(entries.values())) : Optional.empty();
     }

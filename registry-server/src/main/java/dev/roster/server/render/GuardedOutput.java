@@ -27,7 +27,7 @@ final class GuardedOutput extends CommonMarkupOutputFormat<GuardedOutput.Written
         this.syntax = syntax;
     }
 
-    Written quote(String value) throws TemplateRefusal {
+    Written quote(String value) throws TemplateError {
         return new Written(null, syntax.quote(value));
     }
 

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 interface Inputs {
 
     /** Returns the instances of a service that are to be called, by id. */
-    List<Instance> callable(@Nullable String namespace, String service) throws TemplateRefusal;
+    List<Instance> callable(@Nullable String namespace, String service) throws TemplateError;
 
     /** Returns all instances of a service, by id. */
-    List<Instance> instances(@Nullable String namespace, String service) throws TemplateRefusal;
+    List<Instance> instances(@Nullable String namespace, String service) throws TemplateError;
 
-    Optional<ConfigItem> config(@Nullable String namespace, String name) throws TemplateRefusal;
+    Optional<ConfigItem> config(@Nullable String namespace, String name) throws TemplateError;
 
-    Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateRefusal;
+    Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateError;
 
     /** Returns the keys that begin alike, in their order. */
-    List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateRefusal;
+    List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateError;
 }

@@ -15,19 +15,19 @@ enum Syntax {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
 
     /** Returns a value that is to be written as it is. */
-    String plain(String value) throws TemplateRefusal {
+    String plain(String value) throws TemplateError {
         if (this == TEXT) {
             return line(value);
         }
         if (!WORD.matcher(value).matches()) {
-            throw new TemplateRefusal("the value has characters other than letters, digits and ._:/@+[]-, which could"
+            throw new TemplateError("the value has characters other than letters, digits and ._:/@+[]-, which could"
                     + " mean something in the syntax " + this + ". Write it as ${quote(…)}", value);
         }
         return value;
     }
 
     /** Returns a value as one word of this syntax, quotes and all. */
-    String quote(String value) throws TemplateRefusal {
+    String quote(String value) throws TemplateError {
         return switch (this) {
             case NGINX -> '"' + without('$', line(value)).replaceAll("[\"\\\\]", "\\\\$0") + '"';
             // A percent sign begins an expression wherever HAProxy expects a format, whatever the quotes.
@@ -44,9 +44,9 @@ enum Syntax {
         };
     }
 
-    private String line(String value) throws TemplateRefusal {
+    private String line(String value) throws TemplateError {
         if (CONTROL.matcher(value).find()) {
-            throw new TemplateRefusal(
+            throw new TemplateError(
                     "the value has a line break or another control character, which the syntax " + this
                             + " can't quote. If it is meant to be several lines of the file, write it as ${…?no_esc}",
                     value);
@@ -54,9 +54,9 @@ enum Syntax {
         return value;
     }
 
-    private String without(char sign, String value) throws TemplateRefusal {
+    private String without(char sign, String value) throws TemplateError {
         if (value.indexOf(sign) >= 0) {
-            throw new TemplateRefusal("the value has a " + sign + ", which " + this
+            throw new TemplateError("the value has a " + sign + ", which " + this
                     + " would expand even within quotes. Replace it, as by ?replace('" + sign + "', '')", value);
         }
         return value;

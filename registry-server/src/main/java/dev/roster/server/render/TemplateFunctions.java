@@ -38,7 +38,7 @@ final class TemplateFunctions {
     @FunctionalInterface
     private interface Lookup {
         @Nullable
-        Object find(@Nullable String namespace, String name) throws TemplateRefusal;
+        Object find(@Nullable String namespace, String name) throws TemplateError;
     }
 
     TemplateFunctions(Inputs inputs, GuardedOutput output) {
@@ -67,10 +67,10 @@ final class TemplateFunctions {
         all.put(function, arguments -> {
             if (Thread.currentThread().isInterrupted()) {
                 // A run that was given up: the inputs belong to the file's own thread again.
-                throw new TemplateRefusal("the template was stopped");
+                throw new TemplateError("the template was stopped");
             }
             if (arguments.isEmpty() || arguments.size() > 2) {
-                throw new TemplateRefusal(function + " takes a name, and a namespace if it is another one");
+                throw new TemplateError(function + " takes a name, and a namespace if it is another one");
             }
             return lookup.find(arguments.size() == 2 ? argument(function, arguments.get(1)) : null,
                     argument(function, arguments.getFirst()));
@@ -79,7 +79,7 @@ final class TemplateFunctions {
 
     private static String only(String function, List<?> arguments) throws TemplateModelException {
         if (arguments.size() != 1) {
-            throw new TemplateRefusal(function + " takes one value");
+            throw new TemplateError(function + " takes one value");
         }
         return argument(function, arguments.getFirst());
     }
@@ -89,9 +89,9 @@ final class TemplateFunctions {
             case TemplateScalarModel text -> text.getAsString();
             case TemplateNumberModel number -> number.getAsNumber().toString();
             case TemplateBooleanModel truth -> String.valueOf(truth.getAsBoolean());
-            case null -> throw new TemplateRefusal("what " + function
+            case null -> throw new TemplateError("what " + function
                     + " is given is missing. Make it, correct its name, or give a default after an exclamation mark");
-            default -> throw new TemplateRefusal(function + " takes a text, a number or a truth value");
+            default -> throw new TemplateError(function + " takes a text, a number or a truth value");
         };
     }
 
@@ -137,7 +137,7 @@ final class TemplateFunctions {
                 item.format().name().toLowerCase(Locale.ROOT)));
     }
 
-    private @Nullable Map<String, Object> properties(@Nullable String namespace, String name) throws TemplateRefusal {
+    private @Nullable Map<String, Object> properties(@Nullable String namespace, String name) throws TemplateError {
         ConfigItem item = inputs.config(namespace, name).orElse(null);
         if (item == null) {
             return null;
@@ -145,7 +145,7 @@ final class TemplateFunctions {
         DocumentFormat format = DocumentFormat.valueOf(item.format().name());
         DocumentProperties read = DocumentProperties.read(format, item.content());
         if (format == DocumentFormat.XML || format == DocumentFormat.TEXT || !read.complete()) {
-            throw new TemplateRefusal("the item '" + name + "' is XML or plain text, or has too many properties."
+            throw new TemplateError("the item '" + name + "' is XML or plain text, or has too many properties."
                     + " Read it as config(…).content");
         }
         Map<String, Object> properties = new LinkedHashMap<>();
@@ -155,7 +155,7 @@ final class TemplateFunctions {
         return properties;
     }
 
-    private Map<String, String> keys(@Nullable String namespace, String prefix) throws TemplateRefusal {
+    private Map<String, String> keys(@Nullable String namespace, String prefix) throws TemplateError {
         Map<String, String> values = new LinkedHashMap<>();
         for (KeyEntry entry : inputs.keys(namespace, prefix)) {
             values.put(entry.key().startsWith(prefix) ? entry.key().substring(prefix.length()) : entry.key(),
@@ -167,15 +167,15 @@ final class TemplateFunctions {
     /** Returns a text, or what fails as soon as a template looks at it: once it is transformed, the mask can't be told. */
     private static Object unlessMasked(String text) {
         TemplateScalarModel masked = () -> {
-            throw new TemplateRefusal("a secret is masked. Use a token that may read the secrets of its namespace");
+            throw new TemplateError("a secret is masked. Use a token that may read the secrets of its namespace");
         };
         return text.contains(MASKED) ? masked : text;
     }
 
-    private static String text(KeyEntry entry) throws TemplateRefusal {
+    private static String text(KeyEntry entry) throws TemplateError {
         String value = entry.value();
         if (value == null) {
-            throw new TemplateRefusal("the value of the key '" + entry.key() + "' is no text");
+            throw new TemplateError("the value of the key '" + entry.key() + "' is no text");
         }
         return value;
     }

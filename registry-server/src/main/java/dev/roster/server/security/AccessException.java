@@ -30,7 +30,7 @@ public abstract sealed class AccessException extends RuntimeException {
         }
 
         /** Refuses somebody, and says what is missing and who can give it, but no names. */
-        static ForbiddenException of(Role needed, Place place, Rights held) {
+        static ForbiddenException of(Role needed, AccessScope place, Rights held) {
             if (held.granted().isEmpty() && held.limit() == null) {
                 return new ForbiddenException(
                         "role " + needed.label() + " is needed, the caller has role " + held.everywhere().label());
@@ -116,7 +116,7 @@ public abstract sealed class AccessException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         /** Names whom it was to be. */
-        public HolderNotFoundException(Holder holder) {
+        public HolderNotFoundException(Grantee holder) {
             super("no " + holder);
         }
     }

@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

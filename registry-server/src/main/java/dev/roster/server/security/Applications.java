@@ -64,7 +64,7 @@ public final class Applications {
      * @param from where to begin, null for the first part
      */
     public Slice<Application> list(Caller caller, NamespaceName namespace, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange all = StoredApplication.all(namespace);
         KeysRead read = view.read(from == null
@@ -82,7 +82,7 @@ public final class Applications {
      * @param profiles under which it runs; null keeps the present ones, which are none for a new one
      */
     public Application put(Caller caller, ApplicationName name, @Nullable List<String> profiles) {
-        caller.require(Role.ADMIN, Place.of(name.namespace()));
+        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
         Outcome.await(store.agreeOn(DataVersion.GRANTS));
         return OptimisticChange.byThePresent(store, view -> {
             StoredApplication stored = StoredApplication.find(view, name).orElse(null);
@@ -111,7 +111,7 @@ public final class Applications {
      * @return store revision of the change
      */
     public long delete(Caller caller, ApplicationName name) {
-        caller.require(Role.ADMIN, Place.of(name.namespace()));
+        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
         ReadView view = Outcome.await(store.linearizableView());
         Application present = StoredApplication.find(view, name).map(StoredApplication::application)
                 .orElseThrow(() -> new ApplicationNotFoundException(name));
@@ -121,7 +121,7 @@ public final class Applications {
                 TokenTable.deletionsOf(view, TokenTable.MAX_PER_USER,
                         token -> name.equals(token.scope().application())));
         operations.addAll(List.of(new DeleteKeys(key).withoutPrevious(),
-                new DeleteKeys(Holder.of(name).grants()).withoutPrevious(), StoredGrants.change()));
+                new DeleteKeys(Grantee.of(name).grants()).withoutPrevious(), StoredGrants.change()));
         return Outcome.await(store.commit(new Txn(List.of(), operations, List.of()))).revision().value();
     }
 
@@ -137,7 +137,7 @@ public final class Applications {
      */
     public Issued issue(Caller caller, ApplicationName name, @Nullable String description, @Nullable Duration ttl,
             boolean secrets, @Nullable Duration renewableFor) {
-        caller.require(Role.ADMIN, Place.of(name.namespace()));
+        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
         SecretsRight right = secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
         Tokens.checkSecrets(caller, right);
         if (caller.means() == Caller.Means.NONE) {

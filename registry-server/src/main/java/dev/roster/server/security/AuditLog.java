@@ -82,7 +82,7 @@ public final class AuditLog {
         if (token != null) {
             pair(line, "token", token.value());
         }
-        Voucher voucher = caller.voucher();
+        ExternalIdentity voucher = caller.voucher();
         if (voucher != null) {
             pair(line, "provider", voucher.provider());
         }

@@ -2,7 +2,7 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param voucher what a provider has said of the caller, null for those whom Roster knows itself
  */
 public record Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
-        SecretsRight secrets, long userRevision, @Nullable Voucher voucher) {
+        SecretsRight secrets, long userRevision, @Nullable ExternalIdentity voucher) {
 
     /** Name of the caller when security is switched off; no user can have it. */
     public static final String ANONYMOUS = "(anonymous)";
@@ -83,7 +83,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     }
 
     /** Tells whether the caller may do something at a place: for lists, which leave out what it may not see. */
-    public boolean may(Role needed, Place place) {
+    public boolean may(Role needed, AccessScope place) {
         return rights.allow(needed, place);
     }
 
@@ -93,7 +93,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      *
      * @throws ForbiddenException if it may not
      */
-    public void require(Role needed, Place place) {
+    public void require(Role needed, AccessScope place) {
         if (!may(needed, place)) {
             throw ForbiddenException.of(needed, place, rights);
         }
@@ -108,7 +108,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      */
     public void requireSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
         if (!rights.allowSomewhere(needed, namespace, kind)) {
-            throw ForbiddenException.of(needed, new Place(namespace, kind, null), rights);
+            throw ForbiddenException.of(needed, new AccessScope(namespace, kind, null), rights);
         }
         AuditContext.allowed(needed, () -> rights.reasonsSomewhere(needed, namespace, kind));
     }
@@ -130,7 +130,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      */
     public void requireKeys(Role needed, NamespaceName namespace, KeyRange range) {
         if (!mayKeys(needed, namespace, range)) {
-            throw ForbiddenException.of(needed, Place.of(Kind.KV, namespace, KeyNames.of(range)), rights);
+            throw ForbiddenException.of(needed, AccessScope.of(Kind.KV, namespace, KeyNames.of(range)), rights);
         }
         // Most calls on keys have no entry, and finding the reason costs more than the decision.
         if (AuditContext.current().isPresent()) {
@@ -141,7 +141,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     /** Refuses the caller unless it is one of some users, or an admin. */
     void requireAdminOr(Collection<UserName> users) {
         if (users.stream().noneMatch(user -> user.value().equals(name))) {
-            require(Role.ADMIN, Place.EVERYWHERE);
+            require(Role.ADMIN, AccessScope.EVERYWHERE);
         }
     }
 
@@ -151,7 +151,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      * @throws ForbiddenException if only a provider knows the caller, and only now
      */
     public void requireKnownLater() {
-        if (Voucher.isOfPerson(name)) {
+        if (ExternalIdentity.isOfPerson(name)) {
             throw ForbiddenException.ofLater(name.substring(name.lastIndexOf('@') + 1));
         }
     }

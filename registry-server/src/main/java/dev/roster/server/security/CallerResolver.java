@@ -1,6 +1,6 @@
 package dev.roster.server.security;
 
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -68,12 +68,12 @@ public final class CallerResolver {
      *
      * @param means what was shown to the provider
      */
-    Optional<Caller> findCaller(ReadView view, Voucher voucher, Caller.Means means, String address) {
+    Optional<Caller> findCaller(ReadView view, ExternalIdentity voucher, Caller.Means means, String address) {
         return switch (voucher) {
             case Person person -> Optional.of(new Caller(person.callerName(),
                     resolver.of(view, person.groups()), means, address, null, SecretsRight.NONE, 0,
                     person));
-            case Voucher.Workload workload -> StoredApplication.find(view, workload.application())
+            case ExternalIdentity.Workload workload -> StoredApplication.find(view, workload.application())
                     .map(known -> new Caller(workload.application().toString(),
                             resolver.of(view, known.application()), means, address, null,
                             workload.secrets(), 0, workload));
@@ -84,7 +84,7 @@ public final class CallerResolver {
     Caller named(ReadView view, String name, String address) {
         Optional<Rights> rights = UserName.isValid(name)
                 ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()))
-                : Voucher.isOfPerson(name)
+                : ExternalIdentity.isOfPerson(name)
                         ? Optional.empty()
                         : StoredApplication.find(view, ApplicationName.parse(name))
                                 .map(found -> resolver.of(view, found.application()));
@@ -93,7 +93,9 @@ public final class CallerResolver {
     }
 
     private static Caller caller(Token token, User user, Rights rights, String address) {
-        SecretsRight gives = rights.allow(Role.ADMIN, Place.EVERYWHERE) ? SecretsRight.EVERYWHERE : user.secrets();
+        SecretsRight gives = rights.allow(Role.ADMIN, AccessScope.EVERYWHERE)
+                ? SecretsRight.EVERYWHERE
+                : user.secrets();
         return new Caller(user.name().value(), rights.within(token.scope().limit(token.role())), Caller.Means.TOKEN,
                 address, token.id(), token.secrets().within(gives), 0);
     }

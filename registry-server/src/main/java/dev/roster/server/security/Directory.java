@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.security.AccessException.ProviderAwayException;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import java.util.Optional;
 
 /** Knows people by name and password, as LDAP directories do. May be used by any thread. */

@@ -2,9 +2,9 @@ package dev.roster.server.security;
 
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UndecidedException;
-import dev.roster.server.security.SignInPace.Attempt;
+import dev.roster.server.security.ExternalIdentity.Person;
+import dev.roster.server.security.LoginThrottle.Attempt;
 import dev.roster.server.security.StoreAuthenticator.Pause;
-import dev.roster.server.security.Voucher.Person;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
@@ -32,8 +32,8 @@ public final class DirectoryAuthenticator implements Authenticator {
     private final CallerResolver callers;
     private final AuditLog audit;
     private final VerifiedPasswords<Person> verified;
-    private final SignInPace pace;
-    private final PasswordTurns turns;
+    private final LoginThrottle pace;
+    private final PasswordHashLimiter turns;
     private final BooleanSupplier hasUsers;
 
     /**
@@ -51,8 +51,8 @@ public final class DirectoryAuthenticator implements Authenticator {
         this.callers = callers;
         this.audit = audit;
         this.verified = new VerifiedPasswords<>(random, clock);
-        this.pace = new SignInPace(clock);
-        this.turns = new PasswordTurns(PERMITS, pause);
+        this.pace = new LoginThrottle(clock);
+        this.turns = new PasswordHashLimiter(PERMITS, pause);
         this.hasUsers = hasUsers;
     }
 
@@ -82,7 +82,7 @@ public final class DirectoryAuthenticator implements Authenticator {
         if (there(credentials) == null) {
             return own.authenticate(credentials, address);
         }
-        Attempt attempt = new Attempt(there.user(), SignInPace.network(address));
+        Attempt attempt = new Attempt(there.user(), LoginThrottle.network(address));
         boolean hadTurn = turns.await(pace, attempt);
         return turns.take(pace, attempt, hadTurn, () -> knownThere(there, address),
                 () -> ask(there, attempt, address, decides));

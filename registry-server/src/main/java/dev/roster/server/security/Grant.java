@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.roster.server.security;
 
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public final class GrantSet {
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
     private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
     /** Made when they are asked for, since most callers never use keys. */
-    private final Map<Role, KeyCover> keys = new ConcurrentHashMap<>();
+    private final Map<Role, GrantedKeyRanges> keys = new ConcurrentHashMap<>();
 
     /** The roles on one kind of things: on all, on names, and on beginnings of names. */
     private static final class Names {
@@ -94,8 +94,9 @@ public final class GrantSet {
     }
 
     /** Returns the keys on which they give a role. */
-    KeyCover keys(Role needed) {
-        return keys.computeIfAbsent(needed, _ -> new KeyCover(onKeys(needed).map(Map.Entry::getValue).toList()));
+    GrantedKeyRanges keys(Role needed) {
+        return keys.computeIfAbsent(needed,
+                _ -> new GrantedKeyRanges(onKeys(needed).map(Map.Entry::getValue).toList()));
     }
 
     /** Returns the grants that give a role on some keys of a range. */

@@ -57,7 +57,7 @@ public final class Grants {
      * @param at when, by the clock of the member that took the request
      * @param revision store revision of that
      */
-    public record Granted(Holder holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
+    public record Granted(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
             long revision) {
         public Granted {
             grants = List.copyOf(grants);
@@ -76,11 +76,11 @@ public final class Grants {
      * @param from where to begin, null for the first part
      */
     public Slice<Granted> list(Caller caller, NamespaceName namespace, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange range = from == null
                 ? StoredGrants.ALL
-                : StoredGrants.ALL.after(StoredGrants.key(Holder.parse(from.after()), namespace));
+                : StoredGrants.ALL.after(StoredGrants.key(Grantee.parse(from.after()), namespace));
         List<Granted> found = new ArrayList<>();
         boolean more = true;
         while (more && found.size() <= limit) {
@@ -101,17 +101,17 @@ public final class Grants {
      * @param limit most namespaces wanted, 1 or more
      * @param from where to begin, null for the first part
      */
-    public Slice<Granted> listOf(Caller caller, Holder holder, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+    public Slice<Granted> listOf(Caller caller, Grantee holder, int limit, @Nullable Position from) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
-        List<Holder> holders = new ArrayList<>(List.of(holder));
-        if (holder.kind() == Holder.Kind.USER) {
+        List<Grantee> holders = new ArrayList<>(List.of(holder));
+        if (holder.kind() == Grantee.Kind.USER) {
             StoredGroup.of(view, new UserName(holder.name()))
-                    .forEach(group -> holders.add(Holder.ofGroup(group.name())));
+                    .forEach(group -> holders.add(Grantee.ofGroup(group.name())));
         }
         Key last = from == null ? null : Key.of(StoredGrants.PREFIX + from.after());
         List<Granted> found = new ArrayList<>();
-        for (Holder one : holders) {
+        for (Grantee one : holders) {
             KeyRange range = one.grants();
             if (last != null && !range.contains(last)) {
                 continue;
@@ -129,8 +129,8 @@ public final class Grants {
     }
 
     /** Returns what a holder was granted in a namespace; empty if nothing. */
-    public Optional<Granted> get(Caller caller, NamespaceName namespace, Holder holder) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+    public Optional<Granted> get(Caller caller, NamespaceName namespace, Grantee holder) {
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         return store.view().find(StoredGrants.key(holder, namespace)).map(StoredGrants::of).map(Granted::of);
     }
 
@@ -140,8 +140,9 @@ public final class Grants {
      * @param grants all of them, at most {@value #MAX_OF_A_HOLDER}; none takes everything away
      * @param seen revision that the caller has seen, 0 if there was nothing; null replaces whatever there is
      */
-    public Granted put(Caller caller, NamespaceName namespace, Holder holder, List<Grant> grants, @Nullable Long seen) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+    public Granted put(Caller caller, NamespaceName namespace, Grantee holder, List<Grant> grants,
+            @Nullable Long seen) {
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         if (grants.size() > MAX_OF_A_HOLDER) {
             throw new InvalidArgumentException("grants", grants.size() + " grants",
                     "at most " + MAX_OF_A_HOLDER + "; a prefix such as orders-* stands for many names");
@@ -186,7 +187,7 @@ public final class Grants {
      * @param holder who
      * @param by what it follows from, for people: a role everywhere, a grant, or what every application may
      */
-    public record Allowed(Holder holder, String by) {}
+    public record Allowed(Grantee holder, String by) {}
 
     /**
      * Tells who may do something at a place, by what they themselves have: members of a group are not named one by one.
@@ -194,23 +195,23 @@ public final class Grants {
      * @param limit most holders wanted, 1 or more
      * @return the first of them, users before groups before applications; one more than the limit if there are more
      */
-    public List<Allowed> whoMay(Caller caller, Role needed, NamespaceName namespace, Place place, int limit) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+    public List<Allowed> whoMay(Caller caller, Role needed, NamespaceName namespace, AccessScope place, int limit) {
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         String asked = place.name();
-        String name = asked != null && place.kind() == Place.Kind.KV ? KeyNames.of(KeyNames.parse(asked)) : asked;
+        String name = asked != null && place.kind() == AccessScope.Kind.KV ? KeyNames.of(KeyNames.parse(asked)) : asked;
         ReadView view = store.view();
         List<Allowed> found = new ArrayList<>();
         scan(view, Users.ALL, limit, found, entry -> {
             User user = StoredUser.of(entry).user();
-            add(found, Holder.of(user.name()), user.role(), needed, "everywhere");
+            add(found, Grantee.of(user.name()), user.role(), needed, "everywhere");
         });
         scan(view, StoredGroup.ALL, limit, found, entry -> {
             Group group = StoredGroup.of(entry).group();
-            add(found, Holder.ofGroup(group.name()), group.role(), needed, "everywhere");
+            add(found, Grantee.ofGroup(group.name()), group.role(), needed, "everywhere");
         });
         scan(view, StoredApplication.all(namespace), limit, found, entry -> {
             Application application = StoredApplication.of(entry).application();
-            add(found, Holder.of(application.name()),
+            add(found, Grantee.of(application.name()),
                     new GrantSet(application.ownGrants()).on(place.kind(), name),
                     needed, "as every application has for what is its own");
         });
@@ -225,7 +226,7 @@ public final class Grants {
         return found;
     }
 
-    private static void add(List<Allowed> found, Holder holder, Role held, Role needed, String where) {
+    private static void add(List<Allowed> found, Grantee holder, Role held, Role needed, String where) {
         if (held.includes(needed)) {
             found.add(new Allowed(holder, held.label() + " " + where));
         }

@@ -55,7 +55,7 @@ public final class Groups {
      * @param from where to begin, null for the first part
      */
     public Slice<Group> list(Caller caller, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange range = from == null
                 ? StoredGroup.ALL
@@ -74,7 +74,7 @@ public final class Groups {
         Optional<Group> found = StoredGroup.find(view, name).map(StoredGroup::group);
         caller.requireAdminOr(found.map(Group::members).orElse(Collections.emptySortedSet()));
         return found.map(
-                group -> new GroupRights(group, view.read(Holder.ofGroup(name).grants(), RightsResolver.MAX_NAMESPACES)
+                group -> new GroupRights(group, view.read(Grantee.ofGroup(name).grants(), RightsResolver.MAX_NAMESPACES)
                         .keys().stream().map(StoredGrants::of).map(Granted::of).toList()));
     }
 
@@ -101,7 +101,7 @@ public final class Groups {
      */
     public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
             @Nullable Long seen) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (members != null && members.size() > MAX_MEMBERS) {
             throw new InvalidArgumentException("members", members.size() + " members", "at most " + MAX_MEMBERS);
         }
@@ -149,14 +149,14 @@ public final class Groups {
      * @return store revision of the change
      */
     public long delete(Caller caller, UserName name) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return OptimisticChange.byThePresent(store, view -> {
             Group present = StoredGroup.find(view, name).map(StoredGroup::group)
                     .orElseThrow(() -> new GroupNotFoundException(name));
             AuditContext.note("group " + name, state(present), "none");
             List<Operation> operations = new ArrayList<>(
                     List.of(new DeleteKeys(StoredGroup.key(name)).withoutPrevious(),
-                            new DeleteKeys(Holder.ofGroup(name).grants()).withoutPrevious(), StoredGrants.change()));
+                            new DeleteKeys(Grantee.ofGroup(name).grants()).withoutPrevious(), StoredGrants.change()));
             present.members().forEach(member -> operations.add(StoredGroup.leave(member, name)));
             TxnResult result = Outcome
                     .await(store.commit(new Txn(List.of(unchanged(name, present)), operations, List.of())));

@@ -16,8 +16,8 @@ public interface Provider {
      * @throws UnauthenticatedException if they are, and not valid
      * @throws ProviderAwayException if they may be valid, and the provider cannot be asked now
      */
-    Optional<Voucher> identify(Credentials credentials);
+    Optional<ExternalIdentity> identify(Credentials credentials);
 
     /** Returns whom the credentials stand for, if this member can tell at once. Empty says nothing about them. */
-    Optional<Voucher> known(Credentials credentials);
+    Optional<ExternalIdentity> known(Credentials credentials);
 }

@@ -47,7 +47,7 @@ public final class ProviderAuthenticator implements Authenticator {
             return own.authenticate(credentials, address);
         }
         for (Provider provider : providers) {
-            Optional<Voucher> voucher = provider.identify(credentials);
+            Optional<ExternalIdentity> voucher = provider.identify(credentials);
             if (voucher.isPresent()) {
                 return admit(voucher.get(), means(credentials), address);
             }
@@ -82,7 +82,7 @@ public final class ProviderAuthenticator implements Authenticator {
     }
 
     /** An application may have been made on another member a moment ago. */
-    private Caller admit(Voucher voucher, Caller.Means means, String address) {
+    private Caller admit(ExternalIdentity voucher, Caller.Means means, String address) {
         if (!hasUsers.getAsBoolean()) {
             throw UndecidedException.withoutLeader();
         }

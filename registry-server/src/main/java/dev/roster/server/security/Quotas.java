@@ -32,7 +32,7 @@ public final class Quotas {
      * @return store revision of the change
      */
     public long set(Caller caller, NamespaceName namespace, NamespaceQuota quota) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (quota.limitsKeys()) {
             Outcome.await(store.agreeOn(DataVersion.KEYS));
         }

@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.Collections;
@@ -72,7 +72,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
      * Tells by which role or grant something is allowed at a place, and which group has it if the caller itself has not; empty if it is
      * not allowed.
      */
-    Optional<String> reason(Role needed, Place place) {
+    Optional<String> reason(Role needed, AccessScope place) {
         Optional<String> reason = everywhere.includes(needed)
                 ? Optional.of(reason(everywhere))
                 : Optional.ofNullable(place.namespace())
@@ -86,7 +86,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     List<String> reasonsSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
         GrantSet grants = granted.get(namespace);
         if (everywhere.includes(needed) || grants == null) {
-            return reason(needed, Place.EVERYWHERE).stream().toList();
+            return reason(needed, AccessScope.EVERYWHERE).stream().toList();
         }
         return grants.grants().stream()
                 .filter(grant -> grant.role().includes(needed)
@@ -98,13 +98,13 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     List<String> reasonsForKeys(Role needed, NamespaceName namespace, KeyRange range) {
         GrantSet grants = granted.get(namespace);
         return everywhere.includes(needed) || grants == null
-                ? reason(needed, Place.EVERYWHERE).stream().toList()
+                ? reason(needed, AccessScope.EVERYWHERE).stream().toList()
                 : grants.givingKeys(needed, range).map(grant -> withGroup(reason(grant, namespace))).toList();
     }
 
     private String withGroup(String reason) {
         UserName group = groups.get(reason);
-        return group == null ? reason : reason + " by " + Holder.ofGroup(group);
+        return group == null ? reason : reason + " by " + Grantee.ofGroup(group);
     }
 
     /** Returns the part of these that a token has which may do so much at most. */
@@ -116,7 +116,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /** Tells whether something is allowed at a place. */
-    public boolean allow(Role needed, Place place) {
+    public boolean allow(Role needed, AccessScope place) {
         if (limit != null && !limit.allow(needed, place)) {
             return false;
         }
@@ -154,9 +154,9 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
                 : most.stream().flatMap(part -> grantedKeys(needed, namespace).within(part).stream()).toList();
     }
 
-    private KeyCover grantedKeys(Role needed, NamespaceName namespace) {
+    private GrantedKeyRanges grantedKeys(Role needed, NamespaceName namespace) {
         GrantSet grants = granted.get(namespace);
-        return grants == null ? KeyCover.NONE : grants.keys(needed);
+        return grants == null ? GrantedKeyRanges.NONE : grants.keys(needed);
     }
 
     /** Returns the highest role that they have anywhere, for people to see; nothing is decided by it. */

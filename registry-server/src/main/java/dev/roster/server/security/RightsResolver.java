@@ -36,9 +36,9 @@ final class RightsResolver {
 
     /** Returns what a user may do. */
     Rights of(ReadView view, User user) {
-        return find(view, new Question(Holder.of(user.name()), user.role()), () -> {
+        return find(view, new Question(Grantee.of(user.name()), user.role()), () -> {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
-            add(view, Holder.of(user.name()), granted, (_, _) -> {});
+            add(view, Grantee.of(user.name()), granted, (_, _) -> {});
             return withGroups(view, StoredGroup.of(view, user.name()), user.role(), granted);
         });
     }
@@ -61,7 +61,7 @@ final class RightsResolver {
                 everywhere = group.role();
                 givers.put(Rights.reason(everywhere), group.name());
             }
-            add(view, Holder.ofGroup(group.name()), granted,
+            add(view, Grantee.ofGroup(group.name()), granted,
                     (namespace, grant) -> givers.put(Rights.reason(grant, namespace), group.name()));
         }
         return Rights.of(everywhere, granted).by(givers);
@@ -69,10 +69,10 @@ final class RightsResolver {
 
     /** Returns what an application may do. */
     Rights of(ReadView view, Application application) {
-        return find(view, new Question(Holder.of(application.name()), Role.NONE), () -> {
+        return find(view, new Question(Grantee.of(application.name()), Role.NONE), () -> {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
             granted.put(application.name().namespace(), application.ownGrants());
-            add(view, Holder.of(application.name()), granted, (_, _) -> {});
+            add(view, Grantee.of(application.name()), granted, (_, _) -> {});
             return Rights.of(Role.NONE, granted);
         });
     }
@@ -95,7 +95,7 @@ final class RightsResolver {
     }
 
     /** Adds what a holder was granted, and tells what of it was not there yet. */
-    private static void add(ReadView view, Holder holder, Map<NamespaceName, List<Grant>> granted,
+    private static void add(ReadView view, Grantee holder, Map<NamespaceName, List<Grant>> granted,
             BiConsumer<NamespaceName, Grant> news) {
         for (KeyValue entry : view.read(holder.grants(), MAX_NAMESPACES).keys()) {
             StoredGrants stored = StoredGrants.of(entry);

@@ -3,7 +3,7 @@ package dev.roster.server.security;
 import dev.roster.server.security.AccessException.TooManyAttemptsException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UndecidedException;
-import dev.roster.server.security.SignInPace.Attempt;
+import dev.roster.server.security.LoginThrottle.Attempt;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * is any user, the replica must do: it lets in whom it knows, and {@linkplain UndecidedException says nothing} about others.
  *
  * <p>Passwords cost much to check, so only {@code permits} are checked at once, and of one address fewer; right ones are remembered,
- * and wrong ones {@linkplain SignInPace slow down} who tries more of them. Whoever has the right password gets in, at once or after
+ * and wrong ones {@linkplain LoginThrottle slow down} who tries more of them. Whoever has the right password gets in, at once or after
  * a moment.
  */
 public final class StoreAuthenticator implements Authenticator {
@@ -32,10 +32,10 @@ public final class StoreAuthenticator implements Authenticator {
     private final PasswordHasher hasher;
     private final AuditLog audit;
     private final VerifiedPasswords<Revision> verified;
-    private final SignInPace pace;
+    private final LoginThrottle pace;
     /** Of attempts that could not be decided: they slow down who guesses then, and nobody afterwards. */
-    private final SignInPace undecided;
-    private final PasswordTurns turns;
+    private final LoginThrottle undecided;
+    private final PasswordHashLimiter turns;
     private final BooleanSupplier hasUsers;
 
     /**
@@ -53,10 +53,10 @@ public final class StoreAuthenticator implements Authenticator {
         this.hasher = hasher;
         this.audit = audit;
         this.verified = new VerifiedPasswords<>(random, clock);
-        this.pace = new SignInPace(clock);
-        this.undecided = new SignInPace(clock);
+        this.pace = new LoginThrottle(clock);
+        this.undecided = new LoginThrottle(clock);
         this.hasUsers = hasUsers;
-        this.turns = new PasswordTurns(permits, pause);
+        this.turns = new PasswordHashLimiter(permits, pause);
     }
 
     /** Lets a thread wait. */
@@ -134,13 +134,13 @@ public final class StoreAuthenticator implements Authenticator {
     }
 
     /** A program that begins with many requests has its password checked once. */
-    private Caller inTurn(Credentials.Password credentials, Attempt attempt, String address, SignInPace counted,
+    private Caller inTurn(Credentials.Password credentials, Attempt attempt, String address, LoginThrottle counted,
             boolean hadTurn) {
         return turns.take(counted, attempt, hadTurn, () -> knownByPassword(credentials, address),
                 () -> verify(credentials, attempt, address, counted));
     }
 
-    private Caller verify(Credentials.Password credentials, Attempt attempt, String address, SignInPace counted) {
+    private Caller verify(Credentials.Password credentials, Attempt attempt, String address, LoginThrottle counted) {
         ReadView view = store.view();
         StoredUser user = find(view, credentials);
         if (hasher.matches(credentials.password(), user == null ? null : user.password()) && user != null) {

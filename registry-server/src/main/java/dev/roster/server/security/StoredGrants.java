@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param at when, by the clock of the member that took the request
  * @param revision of the last change
  */
-record StoredGrants(Holder holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
+record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
         long revision) {
 
     static final String PREFIX = "security/grant/";
@@ -36,7 +36,7 @@ record StoredGrants(Holder holder, NamespaceName namespace, List<Grant> grants, 
     /** Written with every change of grants, groups and applications: whoever knows rights knows by it whether they are still so. */
     private static final Key CHANGED = Key.of("security/granted");
 
-    static Key key(Holder holder, NamespaceName namespace) {
+    static Key key(Grantee holder, NamespaceName namespace) {
         return Key.of(PREFIX + holder + '/' + namespace);
     }
 
@@ -44,7 +44,7 @@ record StoredGrants(Holder holder, NamespaceName namespace, List<Grant> grants, 
         String key = entry.key().utf8();
         int slash = key.lastIndexOf('/');
         ValueReader reader = new ValueReader(entry.value(), VERSION);
-        StoredGrants stored = new StoredGrants(Holder.parse(key.substring(PREFIX.length(), slash)),
+        StoredGrants stored = new StoredGrants(Grantee.parse(key.substring(PREFIX.length(), slash)),
                 new NamespaceName(key.substring(slash + 1)), reader.texts("grants").stream().map(Grant::parse).toList(),
                 reader.text("by"), reader.instant("at"), entry.modified().value());
         reader.end();

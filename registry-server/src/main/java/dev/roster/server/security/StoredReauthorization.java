@@ -50,7 +50,7 @@ public final class StoredReauthorization implements Reauthorization {
     @Override
     public Duration bound(Caller caller, Duration time) {
         TokenId token = caller.token();
-        Voucher voucher = caller.voucher();
+        ExternalIdentity voucher = caller.voucher();
         if (token == null && voucher == null) {
             return time;
         }
@@ -66,7 +66,7 @@ public final class StoredReauthorization implements Reauthorization {
     public Caller present(Caller caller) {
         ReadView view = store.view();
         TokenId token = caller.token();
-        Voucher voucher = caller.voucher();
+        ExternalIdentity voucher = caller.voucher();
         Optional<Caller> present = voucher != null ? present(view, caller, voucher) : switch (caller.means()) {
             case NONE -> Optional.of(caller);
             // They always have a voucher.
@@ -80,7 +80,7 @@ public final class StoredReauthorization implements Reauthorization {
                 "What was shown is no longer accepted: the token was revoked or has expired, or the user was changed"));
     }
 
-    private Optional<Caller> present(ReadView view, Caller caller, Voucher voucher) {
+    private Optional<Caller> present(ReadView view, Caller caller, ExternalIdentity voucher) {
         return clock.instant().isBefore(voucher.end())
                 ? callers.findCaller(view, voucher, caller.means(), caller.address())
                 : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;

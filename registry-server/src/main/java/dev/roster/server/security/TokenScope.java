@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

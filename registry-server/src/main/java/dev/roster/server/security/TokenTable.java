@@ -98,7 +98,7 @@ final class TokenTable {
             if (stored.isExpired(now)) {
                 if (deletions.size() < 2 * SWEPT_AT_ONCE) {
                     deletions.add(new DeleteKeys(stored.key()));
-                    deletions.add(new TokenLine(stored.token().user()).forget(stored.token().id()));
+                    deletions.add(new TokenLineage(stored.token().user()).forget(stored.token().id()));
                 }
             } else if (stored.token().callerName().equals(caller)) {
                 own[0]++;

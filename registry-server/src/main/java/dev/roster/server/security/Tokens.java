@@ -6,8 +6,8 @@ import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.TokenNotFoundException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.Slice.Position;
-import dev.roster.server.security.Voucher.Person;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
@@ -125,7 +125,7 @@ public final class Tokens {
         Role highest = caller.rights().highest();
         Role granted = Objects.requireNonNullElse(role, highest);
         if (!highest.includes(granted)) {
-            throw ForbiddenException.of(granted, Place.EVERYWHERE, caller.rights());
+            throw ForbiddenException.of(granted, AccessScope.EVERYWHERE, caller.rights());
         }
         String checked = checkDescription(description);
         Instant now = clock.instant();
@@ -145,14 +145,14 @@ public final class Tokens {
         List<Operation> operations = new ArrayList<>();
         maker.ifPresent(found -> {
             compares.add(Compare.exists(found.key()));
-            operations.add(new TokenLine(user).note(found.token().id(), token.id()));
+            operations.add(new TokenLineage(user).note(found.token().id(), token.id()));
         });
         return TokenTable.add(store, secret, token, compares, operations);
     }
 
     /** Returns for whom a token is who is no user of Roster, null for those who are. */
     private static @Nullable Person personOf(Caller caller, Optional<StoredToken> maker) {
-        Voucher voucher = caller.voucher();
+        ExternalIdentity voucher = caller.voucher();
         if (voucher == null) {
             return maker.map(found -> found.token().scope().person()).orElse(null);
         }
@@ -165,7 +165,7 @@ public final class Tokens {
 
     /** Refuses a caller who would give a right to read secrets that they could not give to themselves. */
     static void checkSecrets(Caller caller, SecretsRight secrets) {
-        boolean givesAny = caller.may(Role.ADMIN, Place.EVERYWHERE) && caller.means() == Caller.Means.PASSWORD;
+        boolean givesAny = caller.may(Role.ADMIN, AccessScope.EVERYWHERE) && caller.means() == Caller.Means.PASSWORD;
         if (!caller.secrets().includes(secrets) && !givesAny) {
             throw ForbiddenException.ofSecrets(
                     secrets.everywhere() ? "all namespaces" : secrets.namespaces().size() + " namespaces");
@@ -229,7 +229,7 @@ public final class Tokens {
         Role role = stored.token().role();
         if (caller.means() == Caller.Means.TOKEN && !id.equals(caller.token())
                 && !caller.rights().highest().includes(role)) {
-            throw ForbiddenException.of(role, Place.EVERYWHERE, caller.rights());
+            throw ForbiddenException.of(role, AccessScope.EVERYWHERE, caller.rights());
         }
         return stored.token().scope().application() == null ? end(stored.token()) : endLine(stored.token());
     }
@@ -274,16 +274,16 @@ public final class Tokens {
 
     /** Ends a token with its line; the last ones first, so that the token itself is there until all is done. */
     private long end(Token first) {
-        TokenLine lines = new TokenLine(first.user());
+        TokenLineage lines = new TokenLineage(first.user());
         while (true) {
             ReadView view = Outcome.await(store.linearizableView());
             StoredToken present = TokenTable.findById(view, first.id())
                     .orElseThrow(() -> new TokenNotFoundException(first.id()));
-            List<TokenLine.Link> line = lines.from(view, first.id());
-            List<TokenLine.Link> last = line.subList(Math.max(0, line.size() - ENDED_AT_ONCE), line.size());
+            List<TokenLineage.Link> line = lines.from(view, first.id());
+            List<TokenLineage.Link> last = line.subList(Math.max(0, line.size() - ENDED_AT_ONCE), line.size());
             List<Compare> compares = new ArrayList<>(List.of(Compare.exists(present.key())));
             List<Operation> operations = new ArrayList<>();
-            for (TokenLine.Link link : last) {
+            for (TokenLineage.Link link : last) {
                 compares.add(lines.madeNoneSince(view, link.id()));
                 operations.addAll(lines.deletions(link));
             }
@@ -296,7 +296,8 @@ public final class Tokens {
 
     private static boolean isFor(Caller caller, Token token) {
         ApplicationName application = token.scope().application();
-        return caller.may(Role.ADMIN, application == null ? Place.EVERYWHERE : Place.of(application.namespace()))
+        return caller.may(Role.ADMIN,
+                application == null ? AccessScope.EVERYWHERE : AccessScope.of(application.namespace()))
                 || caller.name().equals(token.callerName());
     }
 

@@ -65,7 +65,7 @@ public final class Users {
      * @param from where to begin, null for the first part
      */
     public Slice<User> list(Caller caller, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange range = from == null ? ALL : new KeyRange(Key.of(StoredUser.PREFIX + from.after() + '\0'), ALL.to());
         KeysRead read = view.read(range, limit);
@@ -86,7 +86,7 @@ public final class Users {
      * @return false if the name is taken, and nothing was changed
      */
     public boolean add(Caller caller, UserName name, @Nullable String password) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         PasswordHash hash = password == null ? hasher.unmatchable() : hasher.hash(password);
         Outcome.await(store.agreeOn(DataVersion.GRANTS));
         AuditContext.note("user " + name, "none", "role none" + (password == null ? "" : ", new password"));
@@ -137,7 +137,7 @@ public final class Users {
      * @return store revision of the change
      */
     public long delete(Caller caller, UserName name) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return OptimisticChange.byThePresent(store, view -> {
             StoredUser present = StoredUser.find(view, name).orElseThrow(() -> new UserNotFoundException(name));
             AuditContext.note("user " + name, state(present.user()), "none");
@@ -148,9 +148,9 @@ public final class Users {
             }
             List<Operation> operations = new ArrayList<>();
             operations.add(new DeleteKeys(StoredUser.key(name)));
-            operations.add(new TokenLine(name.value()).forgetAll());
+            operations.add(new TokenLineage(name.value()).forgetAll());
             if (StoredGrants.changed(view).isPresent()) {
-                operations.add(new DeleteKeys(Holder.of(name).grants()).withoutPrevious());
+                operations.add(new DeleteKeys(Grantee.of(name).grants()).withoutPrevious());
                 operations.add(StoredGrants.change());
             }
             for (Group group : StoredGroup.of(view, name)) {
@@ -181,7 +181,7 @@ public final class Users {
             throw ForbiddenException.ofOwnPassword();
         }
         if (!own || rights || caller.means() != Caller.Means.PASSWORD) {
-            caller.require(Role.ADMIN, Place.EVERYWHERE);
+            caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.backup.Archive;
-import dev.roster.server.backup.Disk;
-import dev.roster.server.backup.FolderStorage;
-import dev.roster.server.backup.Storage;
 import dev.roster.server.backup.s3.Bucket;
 import dev.roster.server.backup.s3.S3Credentials;
 import dev.roster.server.backup.s3.S3Storage;
+import dev.roster.server.backup.schedule.Archive;
+import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.FolderStorage;
+import dev.roster.server.backup.schedule.Storage;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.backup.BackupPlan;
-import dev.roster.server.backup.Retention;
+import dev.roster.server.backup.schedule.BackupPlan;
+import dev.roster.server.backup.schedule.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,9 +4,9 @@ import dev.roster.server.argument.AddressRange;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.dns.ZoneRules;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
@@ -103,7 +103,7 @@ public record DnsProperties(@DefaultValue("8600") @Min(0) @Max(65535) int port,
     }
 
     private static Grant grant(@Nullable String service) {
-        return new Grant(Role.READER, Place.Kind.SERVICES, service);
+        return new Grant(Role.READER, AccessScope.Kind.SERVICES, service);
     }
 
     private static InetSocketAddress socket(String text) {

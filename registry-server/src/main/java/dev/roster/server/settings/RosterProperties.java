@@ -1,7 +1,7 @@
 package dev.roster.server.settings;
 
-import dev.roster.server.heavy.HeavyWork.WorkLimits;
-import dev.roster.server.outlet.SyslogReceiver;
+import dev.roster.server.audit.sink.SyslogReceiver;
+import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
 import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;

@@ -6,15 +6,15 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
-import dev.roster.server.subscriber.Audience.Subscriber;
+import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,14 +56,15 @@ public final class Dependencies {
      * @param around only who follows this service, and whom it follows; null for all
      */
     public Graph list(Caller caller, NamespaceName namespace, @Nullable ServiceName around, int limit) {
-        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         if (around != null) {
             caller.require(Role.READER, new ServiceKey(namespace, around).place());
         }
         InvalidArgumentException.checkRange("limit", limit, 1, MAX_DEPENDENCIES);
         Set<String> unheard = new TreeSet<>();
         List<Map<Streams, Integer>> told = askAll(namespace, around == null ? null : around.value(), unheard);
-        Predicate<String> readable = name -> caller.may(Role.READER, Place.of(Place.Kind.SERVICES, namespace, name));
+        Predicate<String> readable = name -> caller.may(Role.READER,
+                AccessScope.of(AccessScope.Kind.SERVICES, namespace, name));
         Map<Dependency, Integer> all = new TreeMap<>(Dependency.ORDER);
         told.forEach(member -> member.forEach((streams, count) -> {
             if (readable.test(streams.service())) {

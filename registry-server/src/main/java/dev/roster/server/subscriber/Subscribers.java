@@ -4,7 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Revision;
-import dev.roster.server.subscriber.Audience.Subscriber;
+import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -2,7 +2,7 @@
  * Who follows which service, and up to which revision they say to have taken it in, over all members.
  *
  * <p>Offers {@link dev.roster.server.subscriber.Subscribers}, in which a member notes the streams that it serves, and
- * {@link dev.roster.server.subscriber.Audience}, which asks all members. It is a package of its own because it joins the
+ * {@link dev.roster.server.subscriber.ClusterSubscribers}, which asks all members. It is a package of its own because it joins the
  * registry with the cluster, which features must not know. Knows no HTTP.
  *
  * <p>What is acknowledged is kept by the member that serves the stream, in memory, and is asked for when somebody wants to

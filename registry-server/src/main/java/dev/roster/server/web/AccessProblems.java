@@ -1,11 +1,14 @@
 package dev.roster.server.web;
 
-import dev.roster.server.security.AccessException.ApplicationNotFoundException;
-import dev.roster.server.security.AccessException.GroupNotFoundException;
-import dev.roster.server.security.AccessException.HolderNotFoundException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessException.AccessConflictException;
+import dev.roster.server.security.AccessException.ApplicationNotFoundException;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessException.GroupNotFoundException;
+import dev.roster.server.security.AccessException.HolderNotFoundException;
 import dev.roster.server.security.AccessException.LastAdminException;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.TokenNotFoundException;

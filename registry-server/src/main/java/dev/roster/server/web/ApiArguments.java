@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;

@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.CatchUp;
+import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.TokenUses;
 import java.util.List;
@@ -43,8 +45,8 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new ConcurrencyInterceptor(concurrency)).addPathPatterns("/api/**");
         // Operators ask a member that does not catch up what it knows of the cluster.
-        registry.addInterceptor(catchUp.ofReads()).addPathPatterns("/api/**").excludePathPatterns("/api/v1/cluster",
-                "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");
+        registry.addInterceptor(new CatchUpInterceptor(catchUp)).addPathPatterns("/api/**").excludePathPatterns(
+                "/api/v1/cluster", "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");
         registry.addInterceptor(new AuditInterceptor(audit)).addPathPatterns("/api/**");
         registry.addInterceptor(new RoleInterceptor(uses)).addPathPatterns("/api/**");
         registry.addInterceptor(new ParameterInterceptor()).addPathPatterns("/api/**");

@@ -1,5 +1,8 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.security.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package dev.roster.server.web;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
 /** What it looks like to callers when an argument is not valid, whichever feature says so. */

@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;

@@ -1,5 +1,9 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;

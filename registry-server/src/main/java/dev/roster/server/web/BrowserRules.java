@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import dev.roster.server.web.Shortcut.QuickRequest;

@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.AuthorizationHeader;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Authenticator;

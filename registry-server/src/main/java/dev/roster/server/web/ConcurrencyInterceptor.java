@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

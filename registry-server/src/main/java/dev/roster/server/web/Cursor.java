@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.TokenUses;

@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.BodyBudget;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;

@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.roster.server.web;
 
-import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import java.util.Map;
@@ -15,9 +16,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class HeavyCalls {
-    private final HeavyWork work;
+    private final FairCpuExecutor work;
 
-    HeavyCalls(HeavyWork work) {
+    HeavyCalls(FairCpuExecutor work) {
         this.work = work;
     }
 

@@ -1,6 +1,8 @@
 package dev.roster.server.web;
 
 import dev.roster.api.Problem.Violation;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;

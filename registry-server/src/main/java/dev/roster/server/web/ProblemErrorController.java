@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemReport;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

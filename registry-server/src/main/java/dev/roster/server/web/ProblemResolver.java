@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

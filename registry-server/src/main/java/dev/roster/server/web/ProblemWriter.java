@@ -1,6 +1,8 @@
 package dev.roster.server.web;
 
 import dev.roster.api.Problem;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import jakarta.servlet.RequestDispatcher;

@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.RevisionSource;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

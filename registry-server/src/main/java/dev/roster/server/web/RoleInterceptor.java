@@ -2,8 +2,8 @@ package dev.roster.server.web;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,7 +41,7 @@ final class RoleInterceptor implements HandlerInterceptor {
             uses.note(caller, rule.value(), where);
         } else {
             if (!rule.anywhere() || !caller.rights().highest().includes(rule.value())) {
-                caller.require(rule.value(), Place.EVERYWHERE);
+                caller.require(rule.value(), AccessScope.EVERYWHERE);
             }
             uses.note(caller, rule.value(), null);
         }

@@ -1,6 +1,10 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.AuthorizationHeader;
+import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AuditContext;

@@ -1,5 +1,8 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.StoreException.InvalidCommandException;

@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.web.BodyLimitFilter.BodyTooLargeException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,7 +28,7 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /** Problems that Spring finds before a handler runs, or while it converts arguments and answers. */
-final class WebProblems {
+public final class WebProblems {
 
     /** An asynchronous answer that was not ready in time may be so a moment later. */
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -76,6 +78,11 @@ final class WebProblems {
     static ProblemReport internalError() {
         return ProblemReport.of(ProblemKind.INTERNAL_ERROR,
                 "The request could not be carried out; the log of the server has more under the request id");
+    }
+
+    /** Returns the problem for an error status (400 to 599) that the web server chose. The report's status may differ. */
+    public static ProblemReport ofStatus(int status) {
+        return ofStatus(HttpStatusCode.valueOf(status));
     }
 
     /** Returns the problem of a status that the container or a filter has chosen without saying more. */

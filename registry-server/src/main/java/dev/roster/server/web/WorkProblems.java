@@ -1,6 +1,9 @@
 package dev.roster.server.web;
 
-import dev.roster.server.heavy.HeavyWork.WorkRefusedException;
+import dev.roster.server.cpu.FairCpuExecutor.WorkRefusedException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.protocol.LastingCalls;
+import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Connections;
 import dev.roster.server.protocol.port.Ports;
@@ -61,7 +61,7 @@ class ProtocolPortsTest {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 Ports ports = new Ports(new Connections(2, 1000, meters), null, 1,
                         Thread.ofPlatform().daemon().factory())) {
-            ProtocolPorts taken = new ProtocolPorts(ports, new LastingCalls(1, Reauthorization.open(), meters),
+            ProtocolPorts taken = new ProtocolPorts(ports, new OpenStreams(1, Reauthorization.open(), meters),
                     List.of(),
                     addresses("127.0.0.1", false, "protocol.etcd.port=" + other.getLocalPort()));
 

@@ -38,8 +38,8 @@ class ReadinessTest {
         return new ClusterState(null, "member-1", leader, 1, 7, members, 1, caughtUp);
     }
 
-    private WriteRoom room(ClusterState state) {
-        return new WriteRoom(new Answers(), () -> state, () -> room);
+    private WriteReadiness room(ClusterState state) {
+        return new WriteReadiness(new Answers(), () -> state, () -> room);
     }
 
     private final class Answers implements Peers {
@@ -108,7 +108,7 @@ class ReadinessTest {
         others.put("member-2", 1);
         others.put("member-3", 1);
         ClusterState state = state("member-2", true);
-        WriteRoom writeRoom = room(state);
+        WriteReadiness writeRoom = room(state);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
             Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), writeRoom);
@@ -126,13 +126,13 @@ class ReadinessTest {
     @Test
     void staysWhenTheOthersAreAsFullOrAway() {
         room = false;
-        WriteRoom alone = room(state("member-1", true));
+        WriteReadiness alone = room(state("member-1", true));
         alone.look();
         assertThat(alone.isLeftToOthers()).isFalse();
 
         others.put("member-2", 1);
         others.put("member-3", 0);
-        WriteRoom three = room(state("member-2", true));
+        WriteReadiness three = room(state("member-2", true));
         three.look();
         assertThat(three.isLeftToOthers()).isFalse();
 

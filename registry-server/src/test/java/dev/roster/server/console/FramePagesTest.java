@@ -3,7 +3,7 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.console.layout.Texts;
-import dev.roster.server.web.ProblemKind;
+import dev.roster.server.problem.ProblemKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -14,7 +14,7 @@ import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckMethod.Schedule;
 import dev.roster.server.registry.CheckRequest;
 import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
@@ -35,7 +35,8 @@ class OriginPagesTest extends ConsoleTest {
 
     @BeforeEach
     void registerWithAnOrigin(@Autowired ServiceCatalog catalog) {
-        Declared declared = new Declared("orders", "a", "127.0.0.1", port(), List.of("z", "<b>"), LONG_METADATA);
+        ForeignRegistration declared = new ForeignRegistration("orders", "a", "127.0.0.1", port(), List.of("z", "<b>"),
+                LONG_METADATA);
         var http = new CheckMethod.Http("/ready", null, null,
                 new Schedule(Duration.ofHours(1), Duration.ofSeconds(1), 1, 1),
                 new CheckRequest("HEAD", Map.of("Authorization", List.of("open-sesame"))));

@@ -56,7 +56,7 @@ class ClaimsPropertyTest {
                     coordination.permits(pool, claim.id(), session, claim.permits(), LIMIT);
                     model.add(claim);
                 }
-                ClaimLine line = coordination.line(pool);
+                OrderedClaims line = coordination.line(pool);
                 assertThat(line.claims()).extracting(claim -> claim.id().value()).as("seed %d, step %d", seed, step)
                         .containsExactlyElementsOf(model.stream().map(Modelled::id).toList());
                 assertThat(line.holding()).as("seed %d, step %d", seed, step).isEqualTo(holding(model));

@@ -248,8 +248,9 @@ class ClaimsTest {
         SessionId session = coordination.open();
         coordination.claim(NIGHTLY, "a", session);
         List<StoredClaim> seen = coordination.line(NIGHTLY).claims();
-        CompletableFuture<ClaimLine> other = CompletableFuture.supplyAsync(() -> coordination.claims.awaitChange(READER,
-                NIGHTLY, line -> line.claims().equals(seen), LONG));
+        CompletableFuture<OrderedClaims> other = CompletableFuture
+                .supplyAsync(() -> coordination.claims.awaitChange(READER,
+                        NIGHTLY, line -> line.claims().equals(seen), LONG));
         awaitWaiting(1);
 
         coordination.release(NIGHTLY, "a");

@@ -24,7 +24,7 @@ final class CoordinationFixture implements AutoCloseable {
     final LocalStore local = new LocalStore();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final Sessions sessions = new Sessions(local.store, local.clock, new Random(1));
-    final WaitingRoom room = new WaitingRoom(local.store, Reauthorization.open(), System::nanoTime, meters);
+    final ClaimWaiters room = new ClaimWaiters(local.store, Reauthorization.open(), System::nanoTime, meters);
     final Claims claims = new Claims(local.store, sessions, room, local.clock, meters);
     final Semaphores semaphores = new Semaphores(local.store);
     final Barriers barriers = new Barriers(local.store, sessions, room, local.clock, meters);
@@ -64,7 +64,7 @@ final class CoordinationFixture implements AutoCloseable {
         claims.end(APPLICATION, target, new ClaimId(claim));
     }
 
-    ClaimLine line(ClaimTarget target) {
+    OrderedClaims line(ClaimTarget target) {
         return claims.get(READER, target);
     }
 

@@ -1,9 +1,7 @@
 package dev.roster.server.coordination;
 
-import dev.roster.server.coordination.SessionId;
-import dev.roster.server.coordination.Sessions;
 import dev.roster.server.fixture.Callers;
-import dev.roster.server.security.Place;
+import dev.roster.server.security.AccessScope;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +25,7 @@ class SessionsTest {
 
             assertThat(sessions.silences(READER, SPACE, ids).values()).containsExactly(Duration.ofSeconds(7),
                     Duration.ofSeconds(3));
-            assertThat(sessions.silences(Callers.reading(Place.Kind.KEYS, "cart*"), SPACE, ids)).isEmpty();
+            assertThat(sessions.silences(Callers.reading(AccessScope.Kind.KEYS, "cart*"), SPACE, ids)).isEmpty();
             assertThatThrownBy(() -> sessions.silences(READER, SPACE, Collections.nCopies(101, ids.getFirst())))
                     .hasMessageContaining("at most 100");
         }

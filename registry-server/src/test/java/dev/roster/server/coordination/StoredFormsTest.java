@@ -51,8 +51,8 @@ class StoredFormsTest {
 
     @Test
     void semaphore() {
-        check(CoordinationKeys.definition(POOL), "coord/semaphores/default/pool!", ClaimLine.writeLimit(300),
-                "01d804", ClaimLine::readLimit, 300);
+        check(CoordinationKeys.definition(POOL), "coord/semaphores/default/pool!", OrderedClaims.writeLimit(300),
+                "01d804", OrderedClaims::readLimit, 300);
     }
 
     @Test

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.federation.ServiceFailover;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.FailoverInstances;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
@@ -15,7 +16,6 @@ import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
-import dev.roster.server.registry.StandIns;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.KeyRange;
@@ -74,10 +74,10 @@ class FailoverTest {
 
         RegisteredInstance standIn = east.instances("billing").getFirst();
         assertThat(standIn.metadata()).containsEntry("roster.datacenter", "west");
-        assertThat(standIn.origin(StandIns.ORIGIN)).isNotNull();
+        assertThat(standIn.origin(FailoverInstances.ORIGIN)).isNotNull();
         assertThat(standIn.registration().endpoint()).isEqualTo(new Endpoint("west.example.org", 1, false, Map.of()));
         assertThat(standIn.weight()).isEqualTo(2);
-        assertThat(Declared.tagsOf(standIn)).containsExactly("blue");
+        assertThat(ForeignRegistration.tagsOf(standIn)).containsExactly("blue");
         assertThat(east.first().failovers())
                 .containsExactly(new ServiceFailover("shop", "billing", east.local.clock.instant()));
         assertThat(east.meters.get("roster.federation.failovers").tag("datacenter", "west").gauge().value()).isOne();
@@ -150,7 +150,7 @@ class FailoverTest {
         west.register("billing", "x".repeat(128), 4);
 
         assertThat(served()).singleElement().asString().startsWith("west:").isNotEqualTo("west:a");
-        assertThat(east.instances("billing")).filteredOn(instance -> !StandIns.isStandIn(instance)).hasSize(1);
+        assertThat(east.instances("billing")).filteredOn(instance -> !FailoverInstances.isStandIn(instance)).hasSize(1);
         assertThat(new RegistryView(east.store.view()).service(Site.service("billing")).protection().healthy())
                 .isZero();
     }

@@ -47,7 +47,7 @@ class LinkWatchTest {
         assertThat(east.meters.get("roster.federation.silent").tag("datacenter", "west").gauge().value()).isEqualTo(60);
         assertThat(east.local.revision()).isEqualTo(revision);
         LinkWatch restarted = new LinkWatch(east.store, east.topology,
-                new Contacts(new FakePeers().join("m1"), () -> 0), east.local.clock);
+                new LastContacts(new FakePeers().join("m1"), () -> 0), east.local.clock);
         restarted.round(true);
         assertThat(restarted.link(Partner.followed("west"))).isEqualTo(east.first().link());
 
@@ -77,8 +77,8 @@ class LinkWatchTest {
     void theLeaderOfTheFollowedClusterHearsOfAFollowerThroughAnyMember() {
         FakePeers peers = new FakePeers();
         AtomicLong nanos = new AtomicLong();
-        Contacts asked = new Contacts(peers.join("m2"), () -> nanos.get() + 777_000_000_000L);
-        LinkWatch leader = new LinkWatch(west.store, followed, new Contacts(peers.join("m1"), nanos::get),
+        LastContacts asked = new LastContacts(peers.join("m2"), () -> nanos.get() + 777_000_000_000L);
+        LinkWatch leader = new LinkWatch(west.store, followed, new LastContacts(peers.join("m1"), nanos::get),
                 west.local.clock);
         Instant heard = west.local.clock.instant();
 

@@ -7,11 +7,11 @@ import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
 import dev.roster.api.federation.FollowedDataCenter;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.cluster.BackupFile;
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.BackupFile;
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.Restoration;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.FakePeers;
-import dev.roster.server.cluster.Restoration;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange;
@@ -85,7 +85,7 @@ final class Site implements AutoCloseable {
     final ServiceCatalog catalog = new ServiceCatalog(store, local.clock, new SecureRandom());
     final ConfigReleases releases = new ConfigReleases(store, local.clock, new SimpleMeterRegistry(), vault);
     final ChangeSets sets = new ChangeSets(store, local.clock, vault);
-    final Contacts contacts = new Contacts(new FakePeers().join("m1"), this::nanoTime);
+    final LastContacts contacts = new LastContacts(new FakePeers().join("m1"), this::nanoTime);
     final Lock turn = new ReentrantLock();
     /** Those of the others that cannot be reached. */
     final Set<String> cut = new HashSet<>();
@@ -234,7 +234,7 @@ final class Site implements AutoCloseable {
     Map<String, Integer> copies(Site of) {
         return store.view().read(FederationKeys.instances(of.name), Integer.MAX_VALUE).keys().stream()
                 .collect(Collectors.toMap(copy -> FederationKeys.readInstance(copy.key()).id().value(),
-                        copy -> Stored.readInstance(copy).endpoint().port()));
+                        copy -> FederationRecords.readInstance(copy).endpoint().port()));
     }
 
     Optional<Release> item(NamespaceName namespace, String item) {

@@ -102,9 +102,9 @@ class ChangeFeedTest {
         local.close();
     }
 
-    private static Interest keys(String... prefixes) {
-        return new Interest(List.of(), List.of(), GrayClient.UNKNOWN, Stream.of(prefixes)
-                .map(prefix -> new KeyInterest(new NamespaceName("shop"), KeyRange.prefix(prefix))).toList());
+    private static WatchSelection keys(String... prefixes) {
+        return new WatchSelection(List.of(), List.of(), GrayClient.UNKNOWN, Stream.of(prefixes)
+                .map(prefix -> new KeySelection(new NamespaceName("shop"), KeyRange.prefix(prefix))).toList());
     }
 
     private void putKey(String key, Value value) {
@@ -145,7 +145,8 @@ class ChangeFeedTest {
 
         for (List<String> names : followed) {
             Heard follower = new Heard();
-            feed.follow(READER, new Interest(names.stream().map(name -> service(name)).toList(), List.of()), before,
+            feed.follow(READER, new WatchSelection(names.stream().map(name -> service(name)).toList(), List.of()),
+                    before,
                     follower);
 
             Awaitility.await("the change").until(() -> !follower.changes.isEmpty());
@@ -159,7 +160,7 @@ class ChangeFeedTest {
         register("b", "i1");
         publish("x", "1", 0);
 
-        Snapshot snapshot = feed.snapshot(READER, new Interest(List.of(service("b"), service("a"), service("b")),
+        Snapshot snapshot = feed.snapshot(READER, new WatchSelection(List.of(service("b"), service("a"), service("b")),
                 List.of(item("y"), item("x"))));
 
         assertThat(snapshot.revision()).isEqualTo(local.revision());
@@ -177,7 +178,8 @@ class ChangeFeedTest {
         register("other", "i1");
         register("a", "i1");
 
-        try (Subscription subscription = feed.follow(READER, new Interest(List.of(service("a")), List.of(item("x"))),
+        try (Subscription subscription = feed.follow(READER,
+                new WatchSelection(List.of(service("a")), List.of(item("x"))),
                 seen,
                 heard)) {
             catalog.deregister(EDITOR, key("a", "i1"));
@@ -200,7 +202,8 @@ class ChangeFeedTest {
         register("a", "i1");
         register("a", "i2");
 
-        try (Subscription _ = feed.follow(READER, new Interest(List.of(service("a")), List.of()), local.revision(),
+        try (Subscription _ = feed.follow(READER, new WatchSelection(List.of(service("a")), List.of()),
+                local.revision(),
                 heard)) {
             local.pass(TTL);
 
@@ -217,7 +220,7 @@ class ChangeFeedTest {
             publish("x", Integer.toString(version), version);
         }
 
-        try (Subscription _ = feed.follow(READER, new Interest(List.of(), List.of(item("x"))), local.revision(),
+        try (Subscription _ = feed.follow(READER, new WatchSelection(List.of(), List.of(item("x"))), local.revision(),
                 heard)) {
             publish("x", "last", 100);
 
@@ -237,7 +240,7 @@ class ChangeFeedTest {
 
         try (Subscription _ = feed.follow(READER, interest("x", "i1"), seen, heard);
                 Subscription _ = feed.follow(READER, interest("x", "i2"), seen, second);
-                Subscription _ = feed.follow(READER, new Interest(List.of(), List.of(item("x"))), seen, other)) {
+                Subscription _ = feed.follow(READER, new WatchSelection(List.of(), List.of(item("x"))), seen, other)) {
             grays.start(EDITOR, item("x"), 1L, new Publication(DocumentFormat.TEXT, "new", null),
                     new GrayPlan(List.of(step("i1"), step("i2")), false, 0, 0, 0));
             assertThat(feed.snapshot(READER, interest("x", "i1")).items().getFirst().release().content())
@@ -282,8 +285,8 @@ class ChangeFeedTest {
         return listener.changes.stream().map(change -> change.items().getFirst().release().content()).toList();
     }
 
-    private static Interest interest(String item, String instance) {
-        return new Interest(List.of(), List.of(item(item)), new GrayClient(instance, null, Map.of()));
+    private static WatchSelection interest(String item, String instance) {
+        return new WatchSelection(List.of(), List.of(item(item)), new GrayClient(instance, null, Map.of()));
     }
 
     private static GrayStep step(String instance) {
@@ -296,7 +299,7 @@ class ChangeFeedTest {
         long early = local.revision();
         register("a", "i2");
         Outcome.await(local.store.compact(new Compact(new Revision(local.revision()))));
-        Interest interest = new Interest(List.of(service("a")), List.of());
+        WatchSelection interest = new WatchSelection(List.of(service("a")), List.of());
 
         assertThatThrownBy(() -> feed.follow(READER, interest, early, heard))
                 .isInstanceOf(RevisionCompactedException.class);
@@ -306,10 +309,11 @@ class ChangeFeedTest {
 
     @Test
     void refusesAnInterestInNothingAndInTooMuch() {
-        List<ServiceKey> many = IntStream.rangeClosed(0, Interest.MAX_TARGETS).mapToObj(i -> service("s" + i)).toList();
+        List<ServiceKey> many = IntStream.rangeClosed(0, WatchSelection.MAX_TARGETS).mapToObj(i -> service("s" + i))
+                .toList();
 
-        assertThatThrownBy(() -> new Interest(List.of(), List.of())).isInstanceOf(InvalidArgumentException.class);
-        assertThatThrownBy(() -> new Interest(many, List.of())).isInstanceOf(InvalidArgumentException.class);
+        assertThatThrownBy(() -> new WatchSelection(List.of(), List.of())).isInstanceOf(InvalidArgumentException.class);
+        assertThatThrownBy(() -> new WatchSelection(many, List.of())).isInstanceOf(InvalidArgumentException.class);
     }
 
     @Test

@@ -14,9 +14,9 @@ import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.ExternalIdentity;
+import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.UserName;
-import dev.roster.server.security.Voucher;
-import dev.roster.server.security.Voucher.Person;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -58,13 +58,13 @@ class TokenProviderTest {
     private TokenProvider provider(GroupNames groups) {
         Issuer issuer = new Issuer("sso", URI.create(sso.issuer()), Set.of("roster"), null, null, null);
         IssuerDocuments documents = new IssuerDocuments(issuer);
-        return new TokenProvider(issuer, new People("preferred_username", "groups", groups), () -> {
+        return new TokenProvider(issuer, new UserTokens("preferred_username", "groups", groups), () -> {
             fetched.incrementAndGet();
             return documents.keys();
         }, clock, meters);
     }
 
-    private Voucher identify(String token) {
+    private ExternalIdentity identify(String token) {
         return provider.identify(new Credentials.Bearer(token)).orElseThrow();
     }
 
@@ -79,7 +79,7 @@ class TokenProviderTest {
 
     @Test
     void knowsWhoSomebodyIsAndTheirGroups() {
-        Voucher voucher = identify(token(UnaryOperator.identity()));
+        ExternalIdentity voucher = identify(token(UnaryOperator.identity()));
 
         assertThat(voucher).isEqualTo(new Person("sso", "eve", new TreeSet<>(Set.of(new UserName("platform"))),
                 clock.instant().plus(HOUR)));
@@ -179,7 +179,7 @@ class TokenProviderTest {
         Credentials token = new Credentials.Bearer(token(UnaryOperator.identity()));
         assertThat(provider.known(token)).isEmpty();
 
-        Voucher voucher = provider.identify(token).orElseThrow();
+        ExternalIdentity voucher = provider.identify(token).orElseThrow();
         assertThat(provider.known(token)).contains(voucher);
 
         clock.advance(HOUR);

@@ -7,7 +7,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegisteredInstance.StatusSource;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

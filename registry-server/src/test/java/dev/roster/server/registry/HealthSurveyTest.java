@@ -1,28 +1,5 @@
 package dev.roster.server.registry;
 
-import dev.roster.server.registry.Check;
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.Concern;
-import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.HealthQuestion;
-import dev.roster.server.registry.HealthSurvey;
-import dev.roster.server.registry.HostMaintenances;
-import dev.roster.server.registry.InstanceAction;
-import dev.roster.server.registry.InstanceHealth;
-import dev.roster.server.registry.InstanceId;
-import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.InstanceStatus;
-import dev.roster.server.registry.OperatorActions;
-import dev.roster.server.registry.Registration;
-import dev.roster.server.registry.ServiceCatalog;
-import dev.roster.server.registry.ServiceDefinition;
-import dev.roster.server.registry.ServiceDefinitions;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
-import dev.roster.server.registry.SharedTrait;
-import dev.roster.server.registry.Traits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,9 +7,9 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.registry.Concern.Need;
+import dev.roster.server.registry.HealthIssue.Need;
 import dev.roster.server.registry.HealthSurvey.Listing;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.ServiceHealth.Distribution;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -69,7 +46,7 @@ class HealthSurveyTest {
         register("orders", "a", InstanceStatus.UP, "1.0");
         register("orders", "b", InstanceStatus.STARTING, "1.1");
 
-        Listing all = list(new HealthQuestion("", null, null, false));
+        Listing all = list(new HealthQuery("", null, null, false));
 
         assertThat(all.services()).singleElement().satisfies(service -> {
             assertThat(service.concern()).as("others carry the traffic while one starts").isNull();
@@ -81,7 +58,7 @@ class HealthSurveyTest {
                             List.of(new Distribution.Part("1.0", 1), new Distribution.Part("1.1", 1))));
             assertThat(service.changedAt()).isEqualTo(local.clock.instant());
         });
-        assertThat(list(new HealthQuestion("", Need.ATTENTION, null, false)).services()).isEmpty();
+        assertThat(list(new HealthQuery("", Need.ATTENTION, null, false)).services()).isEmpty();
         assertThat(survey.byNeed(new NamespaceName("empty"))).isEmpty();
     }
 
@@ -98,9 +75,9 @@ class HealthSurveyTest {
             local.pass(Duration.ofSeconds(1));
         }
 
-        Concern concern = concern("orders");
+        HealthIssue concern = concern("orders");
 
-        assertThat(concern).isEqualTo(new Concern(Concern.Kind.DOWN, 3, 12, "readiness", "503", null, since,
+        assertThat(concern).isEqualTo(new HealthIssue(HealthIssue.Kind.DOWN, 3, 12, "readiness", "503", null, since,
                 List.of(new SharedTrait(SharedTrait.Kind.VERSION, "4.13.0"))));
         assertThat(concern.text()).isEqualTo(
                 "3 of 12 instances are down: check readiness says 503; no other has version 4.13.0");
@@ -115,26 +92,26 @@ class HealthSurveyTest {
         register("orders", "b", InstanceStatus.UP, null);
         register("orders", "c", InstanceStatus.UP, null);
         override("a", null, 0.5, "ticket 1");
-        assertThat(concern("orders").kind()).isEqualTo(Concern.Kind.OVERRIDDEN);
+        assertThat(concern("orders").kind()).isEqualTo(HealthIssue.Kind.OVERRIDDEN);
         assertThat(concern("orders").detail()).isEqualTo("ticket 1");
 
         override("b", InstanceStatus.OUT_OF_SERVICE, null, "ticket 2");
-        assertThat(concern("orders").kind()).isEqualTo(Concern.Kind.OUT_OF_SERVICE);
+        assertThat(concern("orders").kind()).isEqualTo(HealthIssue.Kind.OUT_OF_SERVICE);
         assertThat(concern("orders").kind().need()).isEqualTo(Need.ON_PURPOSE);
         assertThat(concern("orders").by()).isEqualTo(EDITOR.name());
 
         health.report(EDITOR, key("orders", "a"), READINESS, CheckStatus.WARNING, "slow");
-        assertThat(concern("orders")).extracting(Concern::kind, Concern::detail)
-                .as("its weight is not the reason").containsExactly(Concern.Kind.WARNING, "slow");
+        assertThat(concern("orders")).extracting(HealthIssue::kind, HealthIssue::detail)
+                .as("its weight is not the reason").containsExactly(HealthIssue.Kind.WARNING, "slow");
 
         health.report(EDITOR, key("orders", "a"), READINESS, CheckStatus.CRITICAL, "gone");
-        assertThat(concern("orders").kind()).isEqualTo(Concern.Kind.DOWN);
+        assertThat(concern("orders").kind()).isEqualTo(HealthIssue.Kind.DOWN);
 
         define("orders", 0.6, "team");
-        assertThat(concern("orders").kind()).isEqualTo(Concern.Kind.PROTECTED);
+        assertThat(concern("orders").kind()).isEqualTo(HealthIssue.Kind.PROTECTED);
 
         health.report(EDITOR, key("orders", "c"), READINESS, CheckStatus.CRITICAL, "gone");
-        assertThat(concern("orders").kind()).isEqualTo(Concern.Kind.NONE_UP);
+        assertThat(concern("orders").kind()).isEqualTo(HealthIssue.Kind.NONE_UP);
     }
 
     @Test
@@ -142,9 +119,9 @@ class HealthSurveyTest {
         register("orders", "a", InstanceStatus.UP, null);
         new HostMaintenances(local.store, local.clock).begin(EDITOR, NAMESPACE, "10.0.0.1", "new disk");
 
-        assertThat(concern("orders")).extracting(Concern::kind, Concern::instances, Concern::detail)
-                .containsExactly(Concern.Kind.MAINTENANCE, 1, "new disk");
-        assertThat(list(new HealthQuestion("", Need.ATTENTION, null, false)).total()).isZero();
+        assertThat(concern("orders")).extracting(HealthIssue::kind, HealthIssue::instances, HealthIssue::detail)
+                .containsExactly(HealthIssue.Kind.MAINTENANCE, 1, "new disk");
+        assertThat(list(new HealthQuery("", Need.ATTENTION, null, false)).total()).isZero();
     }
 
     @Test
@@ -152,7 +129,7 @@ class HealthSurveyTest {
         define("mail", 0, "platform");
         register("new", "a", InstanceStatus.STARTING, null);
 
-        assertThat(concern("mail").kind()).isEqualTo(Concern.Kind.NO_INSTANCE);
+        assertThat(concern("mail").kind()).isEqualTo(HealthIssue.Kind.NO_INSTANCE);
         assertThat(concern("new").text()).isEqualTo("none takes traffic yet: 1 of 1 instance is starting");
     }
 
@@ -165,24 +142,24 @@ class HealthSurveyTest {
         register("shop-jobs", "a", InstanceStatus.DOWN, "2.0");
         register("archive", "a", InstanceStatus.UP, "3.0");
 
-        assertThat(names(list(new HealthQuestion("", null, null, false))))
+        assertThat(names(list(new HealthQuery("", null, null, false))))
                 .containsExactly("shop-jobs", "mail", "archive", "shop-api");
-        assertThat(names(list(new HealthQuestion("", null, null, true))))
+        assertThat(names(list(new HealthQuery("", null, null, true))))
                 .containsExactly("archive", "mail", "shop-api", "shop-jobs");
-        assertThat(names(list(new HealthQuestion(" rc1 ", null, null, false)))).containsExactly("shop-api");
-        assertThat(names(list(new HealthQuestion("TEAM", null, null, false)))).containsExactly("shop-jobs",
+        assertThat(names(list(new HealthQuery(" rc1 ", null, null, false)))).containsExactly("shop-api");
+        assertThat(names(list(new HealthQuery("TEAM", null, null, false)))).containsExactly("shop-jobs",
                 "shop-api");
 
-        Listing shop = list(new HealthQuestion("", Need.ATTENTION, "shop-team", false));
+        Listing shop = list(new HealthQuery("", Need.ATTENTION, "shop-team", false));
         assertThat(names(shop)).containsExactly("shop-jobs");
         assertThat(shop.needs()).as("of this owner").isEqualTo(Map.of(Need.ATTENTION, 1, Need.WELL, 1));
         assertThat(shop.owners()).as("of those that need attention").isEqualTo(
                 new Distribution(2,
                         List.of(new Distribution.Part("platform", 1), new Distribution.Part("shop-team", 1))));
 
-        assertThat(list(new HealthQuestion("shpo-api", null, null, false)).similar()).containsExactly("shop-api");
-        assertThat(list(new HealthQuestion("zzzzzz", null, null, false)).similar()).isEmpty();
-        assertThatThrownBy(() -> new HealthQuestion("x".repeat(201), null, null, false))
+        assertThat(list(new HealthQuery("shpo-api", null, null, false)).similar()).containsExactly("shop-api");
+        assertThat(list(new HealthQuery("zzzzzz", null, null, false)).similar()).isEmpty();
+        assertThatThrownBy(() -> new HealthQuery("x".repeat(201), null, null, false))
                 .isInstanceOf(InvalidArgumentException.class).hasMessageContaining("200 characters");
     }
 
@@ -191,7 +168,7 @@ class HealthSurveyTest {
         for (int i = 0; i < 25; i++) {
             register("s" + (10 + i), "a", i % 3 == 0 ? InstanceStatus.DOWN : InstanceStatus.UP, null);
         }
-        HealthQuestion question = new HealthQuestion("", null, null, false);
+        HealthQuery question = new HealthQuery("", null, null, false);
         List<String> seen = new ArrayList<>();
         Listing page = survey.list(READER, NAMESPACE, question, 10, null);
         seen.addAll(names(page));
@@ -221,7 +198,7 @@ class HealthSurveyTest {
         }
     }
 
-    private Listing list(HealthQuestion question) {
+    private Listing list(HealthQuery question) {
         return survey.list(READER, NAMESPACE, question, 100, null);
     }
 
@@ -229,8 +206,8 @@ class HealthSurveyTest {
         return listing.services().stream().map(service -> service.key().name().value()).toList();
     }
 
-    private Concern concern(String service) {
-        return list(new HealthQuestion("", null, null, false)).services().stream()
+    private HealthIssue concern(String service) {
+        return list(new HealthQuery("", null, null, false)).services().stream()
                 .filter(one -> one.key().name().value().equals(service)).findFirst().orElseThrow().concern();
     }
 

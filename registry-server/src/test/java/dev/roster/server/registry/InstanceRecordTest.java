@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.Interventions.HostMaintenance;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
@@ -161,7 +161,7 @@ class InstanceRecordTest {
                 + "010000";
         var http = new CheckMethod.Http("/", null, null, SCHEDULE,
                 new CheckRequest("POST", Map.of("Token", List.of("1", "2"))));
-        Origin origin = new Declared("My Shop", "a/1", "h.", 0, List.of("z", "a"), Map.of("", "v"))
+        Origin origin = new ForeignRegistration("My Shop", "a/1", "h.", 0, List.of("z", "a"), Map.of("", "v"))
                 .origin("consul", Map.of("node", "n1"), Set.of("y", "x"));
         Registration registration = new Registration(new Endpoint("h", 1, false, Map.of()), null, InstanceStatus.UP,
                 Traits.NONE, List.of(check("a", http)), origin);
@@ -199,9 +199,9 @@ class InstanceRecordTest {
     private static RegisteredInstance instance(Registration registration, Instant registeredAt, Instant statusSince) {
         List<CheckState> checks = registration.checks().stream()
                 .map(check -> new CheckState(check, CheckStatus.WARNING, "half full", LATER)).toList();
-        Interventions interventions = registration.checks().isEmpty()
-                ? Interventions.NONE
-                : new Interventions(
+        OperatorOverrides interventions = registration.checks().isEmpty()
+                ? OperatorOverrides.NONE
+                : new OperatorOverrides(
                         new OperatorOverride(InstanceStatus.DRAINING, 0.25, Map.of("a", "9"), "slow", "ann", LATER),
                         new HostMaintenance("10.0.0.7", "disk", "bob", TIME));
         RegisteredInstance plain = new RegisteredInstance(KEY, registration, checks, interventions, registeredAt,

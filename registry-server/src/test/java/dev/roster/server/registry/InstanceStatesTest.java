@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;

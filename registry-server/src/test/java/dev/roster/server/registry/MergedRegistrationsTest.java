@@ -9,9 +9,9 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Origins;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 class MergedRegistrationsTest {
     private static final Caller APPLICATION = Callers.of(Role.APPLICATION);
-    private static final Declared ORDERS = new Declared("orders", "a", "10.0.0.7", 8080, List.of(), Map.of());
+    private static final ForeignRegistration ORDERS = new ForeignRegistration("orders", "a", "10.0.0.7", 8080,
+            List.of(), Map.of());
     private static final InstanceKey KEY = ORDERS.key(NamespaceName.DEFAULT);
     private static final InstanceKey OTHER = new InstanceKey(
             new ServiceKey(NamespaceName.DEFAULT, new ServiceName("stock")), KEY.id());

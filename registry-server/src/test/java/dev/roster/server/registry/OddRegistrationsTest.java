@@ -7,7 +7,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.Discovery.Selection;
-import dev.roster.server.registry.Interventions.OperatorOverride;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegistryException.NamespaceFullException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -38,7 +38,7 @@ class OddRegistrationsTest {
     @Test
     void takesTwoIdsOfOneHostAndPortForTwoInstances() {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        RegistryCensus census = new RegistryCensus(local.store, meters);
+        RegistryCounts census = new RegistryCounts(local.store, meters);
         register("orders", "i1", "10.0.0.1", TTL);
         register("orders", "i2", "10.0.0.1", TTL);
         register("stock", "i1", "10.0.0.1", TTL);

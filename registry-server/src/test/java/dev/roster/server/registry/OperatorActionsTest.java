@@ -7,9 +7,9 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.registry.Interventions.OperatorOverride;
 import dev.roster.server.registry.OperatorActions.Change;
 import dev.roster.server.registry.OperatorActions.Changes;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegisteredInstance.StatusSource;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.security.AccessException.ForbiddenException;
@@ -82,7 +82,7 @@ class OperatorActionsTest {
 
         local.pass(TTL);
         register("orders", "i1", "10.0.0.1", Map.of(), check);
-        assertThat(instance("orders", "i1").interventions()).isEqualTo(Interventions.NONE);
+        assertThat(instance("orders", "i1").interventions()).isEqualTo(OperatorOverrides.NONE);
     }
 
     @Test

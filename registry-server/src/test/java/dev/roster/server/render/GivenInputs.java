@@ -55,7 +55,7 @@ final class GivenInputs implements Inputs {
 
     @Override
     public List<Instance> callable(@Nullable String namespace, String service) {
-        return FollowedInputs.callable(new ServiceInstances("default", service, 1, instances(namespace, service)));
+        return WatchedInputs.callable(new ServiceInstances("default", service, 1, instances(namespace, service)));
     }
 
     @Override

@@ -7,16 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditSink.Deed;
-import dev.roster.server.security.Place.Kind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.jspecify.annotations.Nullable;
 
 /** By which role or grant somebody was allowed to do something, as the audit log names it. */
 class AllowedByTest {
@@ -35,12 +35,12 @@ class AllowedByTest {
         AuditContext.end();
     }
 
-    private void grant(Holder holder, String... texts) {
+    private void grant(Grantee holder, String... texts) {
         grants.put(ADMIN, SHOP, holder, Arrays.stream(texts).map(Grant::parse).toList(), null);
     }
 
-    private static Place item(String name) {
-        return Place.of(Kind.ITEMS, SHOP, name);
+    private static AccessScope item(String name) {
+        return AccessScope.of(Kind.ITEMS, SHOP, name);
     }
 
     /** Begins an act of eve. */
@@ -56,7 +56,7 @@ class AllowedByTest {
 
     @Test
     void namesTheGrant() {
-        grant(Holder.of(new UserName("eve")), "reader", "editor items/orders-*", "editor services/a");
+        grant(Grantee.of(new UserName("eve")), "reader", "editor items/orders-*", "editor services/a");
 
         begin().require(Role.EDITOR, item("orders-production"));
 
@@ -65,10 +65,10 @@ class AllowedByTest {
 
     @Test
     void namesWhatGaveTheHighestRoleThatWasNeeded() {
-        grant(Holder.of(new UserName("eve")), "reader", "editor items/a", "editor items/b");
+        grant(Grantee.of(new UserName("eve")), "reader", "editor items/a", "editor items/b");
         Caller eve = begin();
 
-        eve.require(Role.READER, Place.of(SHOP));
+        eve.require(Role.READER, AccessScope.of(SHOP));
         eve.require(Role.EDITOR, item("a"));
         eve.require(Role.READER, item("b"));
         AuditContext.outside(() -> {
@@ -84,22 +84,22 @@ class AllowedByTest {
         UserName payments = new UserName("payments");
         new Groups(fixture.store, fixture).put(ADMIN, payments, Role.READER,
                 new TreeSet<>(List.of(new UserName("eve"))));
-        grant(Holder.ofGroup(payments), "editor items");
+        grant(Grantee.ofGroup(payments), "editor items");
 
-        begin().require(Role.READER, Place.EVERYWHERE);
+        begin().require(Role.READER, AccessScope.EVERYWHERE);
         assertThat(allowedBy()).isEqualTo("reader everywhere by group:payments");
 
         begin().require(Role.EDITOR, item("orders"));
         assertThat(allowedBy()).isEqualTo("editor items in shop by group:payments");
 
-        grant(Holder.of(new UserName("eve")), "editor items");
+        grant(Grantee.of(new UserName("eve")), "editor items");
         begin().require(Role.EDITOR, item("orders"));
         assertThat(allowedBy()).as("what one has oneself comes first").isEqualTo("editor items in shop");
     }
 
     @Test
     void namesAllThatMayHaveAPartInWhatIsDoneToMany() {
-        grant(Holder.of(new UserName("eve")), "reader", "editor services/a", "editor services/b*", "editor items");
+        grant(Grantee.of(new UserName("eve")), "reader", "editor services/a", "editor services/b*", "editor items");
 
         begin().requireSomewhere(Role.EDITOR, SHOP, Kind.SERVICES);
 
@@ -108,9 +108,9 @@ class AllowedByTest {
 
     @Test
     void namesNothingWhereSomethingWasForbidden() {
-        grant(Holder.of(new UserName("eve")), "reader");
+        grant(Grantee.of(new UserName("eve")), "reader");
         Caller eve = begin();
-        eve.require(Role.READER, Place.of(SHOP));
+        eve.require(Role.READER, AccessScope.of(SHOP));
 
         assertThatExceptionOfType(ForbiddenException.class).isThrownBy(() -> eve.require(Role.EDITOR, item("a")));
 

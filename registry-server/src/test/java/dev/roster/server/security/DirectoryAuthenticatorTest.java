@@ -9,7 +9,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ class DirectoryAuthenticatorTest {
 
     @Test
     void slowsDownWhoGuesses() {
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER; i++) {
             String name = i % 2 == 0 ? "eve" : "EVE@corp";
             assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> logIn(name, "guess"));
         }

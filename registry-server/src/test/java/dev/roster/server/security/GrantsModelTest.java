@@ -5,7 +5,7 @@ import static dev.roster.server.security.SecurityFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ class GrantsModelTest {
     private final Grants grants = new Grants(fixture.store, fixture);
     private final Groups groups = new Groups(fixture.store, fixture);
 
-    private final Map<Holder, Map<NamespaceName, List<Grant>>> granted = new HashMap<>();
+    private final Map<Grantee, Map<NamespaceName, List<Grant>>> granted = new HashMap<>();
     private final Map<UserName, Role> roles = new HashMap<>();
     private TreeSet<UserName> members = new TreeSet<>();
 
@@ -55,7 +55,7 @@ class GrantsModelTest {
             for (int step = 0; step < STEPS; step++) {
                 UserName user = any(random, USERS);
                 Role needed = any(random, List.of(Role.READER, Role.APPLICATION, Role.EDITOR, Role.ADMIN));
-                Place place = place(random);
+                AccessScope place = place(random);
                 boolean expected = mayByTheModel(user, needed, place);
                 Caller caller = fixture.logIn(user.value(), PASSWORD);
                 requests++;
@@ -84,7 +84,7 @@ class GrantsModelTest {
                 groups.put(ADMIN, TEAM, null, members);
             }
             default -> {
-                Holder holder = random.nextInt(3) == 0 ? Holder.ofGroup(TEAM) : Holder.of(any(random, USERS));
+                Grantee holder = random.nextInt(3) == 0 ? Grantee.ofGroup(TEAM) : Grantee.of(any(random, USERS));
                 List<Grant> all = new ArrayList<>();
                 for (int left = random.nextInt(4); left > 0; left--) {
                     all.add(grant(random));
@@ -107,35 +107,35 @@ class GrantsModelTest {
         return new Grant(any(random, GRANTED), any(random, List.of(Kind.values())), name);
     }
 
-    private static Place place(Random random) {
+    private static AccessScope place(Random random) {
         NamespaceName where = any(random, NAMESPACES);
         Kind kind = any(random, List.of(Kind.values()));
         return switch (random.nextInt(8)) {
-            case 0 -> Place.EVERYWHERE;
-            case 1 -> Place.of(where);
-            case 2 -> Place.every(kind, where);
-            default -> Place.of(kind, where, any(random, NAMES));
+            case 0 -> AccessScope.EVERYWHERE;
+            case 1 -> AccessScope.of(where);
+            case 2 -> AccessScope.every(kind, where);
+            default -> AccessScope.of(kind, where, any(random, NAMES));
         };
     }
 
-    private boolean mayByTheModel(UserName user, Role needed, Place place) {
+    private boolean mayByTheModel(UserName user, Role needed, AccessScope place) {
         if (roles.getOrDefault(user, Role.NONE).ordinal() >= needed.ordinal()) {
             return true;
         }
-        List<Grant> all = new ArrayList<>(grantsOf(Holder.of(user), place.namespace()));
+        List<Grant> all = new ArrayList<>(grantsOf(Grantee.of(user), place.namespace()));
         if (members.contains(user)) {
-            all.addAll(grantsOf(Holder.ofGroup(TEAM), place.namespace()));
+            all.addAll(grantsOf(Grantee.ofGroup(TEAM), place.namespace()));
         }
         return all.stream().anyMatch(grant -> grant.role().ordinal() >= needed.ordinal() && covers(grant, place));
     }
 
-    private List<Grant> grantsOf(Holder holder, @Nullable NamespaceName namespace) {
+    private List<Grant> grantsOf(Grantee holder, @Nullable NamespaceName namespace) {
         return namespace == null
                 ? List.of()
                 : granted.getOrDefault(holder, Map.of()).getOrDefault(namespace, List.of());
     }
 
-    private static boolean covers(Grant grant, Place place) {
+    private static boolean covers(Grant grant, AccessScope place) {
         String pattern = grant.name();
         String name = place.name();
         if (grant.kind() == null) {

@@ -13,9 +13,9 @@ import dev.roster.server.security.AccessException.GroupNotFoundException;
 import dev.roster.server.security.AccessException.HolderNotFoundException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UserNotFoundException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Grants.Allowed;
 import dev.roster.server.security.Grants.Granted;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.security.Tokens.Issued;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class GrantsTest {
     private static final NamespaceName SHOP = new NamespaceName("shop");
     private static final NamespaceName STOCK = new NamespaceName("stock");
     private static final ApplicationName ORDERS = new ApplicationName(SHOP, "orders");
-    private static final Holder EVE = Holder.of(new UserName("eve"));
+    private static final Grantee EVE = Grantee.of(new UserName("eve"));
 
     private final SecurityFixture fixture = new SecurityFixture();
     private final Grants grants = new Grants(fixture.store, fixture);
@@ -50,15 +50,15 @@ class GrantsTest {
         fixture.user("eve", Role.NONE);
     }
 
-    private static Place item(String name) {
-        return Place.of(Kind.ITEMS, SHOP, name);
+    private static AccessScope item(String name) {
+        return AccessScope.of(Kind.ITEMS, SHOP, name);
     }
 
     private static List<Grant> parsed(String... texts) {
         return Arrays.stream(texts).map(Grant::parse).toList();
     }
 
-    private Granted grant(Holder holder, NamespaceName where, String... texts) {
+    private Granted grant(Grantee holder, NamespaceName where, String... texts) {
         return grants.put(ADMIN, where, holder, parsed(texts), null);
     }
 
@@ -73,14 +73,14 @@ class GrantsTest {
         grant(EVE, SHOP, "reader", "editor items/orders-*", "application services/orders");
         Caller eve = eve();
 
-        assertThat(eve.may(Role.READER, Place.of(SHOP))).isTrue();
-        assertThat(eve.may(Role.READER, Place.of(STOCK))).isFalse();
-        assertThat(eve.may(Role.READER, Place.EVERYWHERE)).isFalse();
+        assertThat(eve.may(Role.READER, AccessScope.of(SHOP))).isTrue();
+        assertThat(eve.may(Role.READER, AccessScope.of(STOCK))).isFalse();
+        assertThat(eve.may(Role.READER, AccessScope.EVERYWHERE)).isFalse();
         assertThat(eve.may(Role.EDITOR, item("orders-production"))).isTrue();
         assertThat(eve.may(Role.EDITOR, item("orders"))).isFalse();
-        assertThat(eve.may(Role.EDITOR, Place.every(Kind.ITEMS, SHOP))).isFalse();
-        assertThat(eve.may(Role.APPLICATION, Place.of(Kind.SERVICES, SHOP, "orders"))).isTrue();
-        assertThat(eve.may(Role.APPLICATION, Place.of(Kind.SERVICES, SHOP, "orders2"))).isFalse();
+        assertThat(eve.may(Role.EDITOR, AccessScope.every(Kind.ITEMS, SHOP))).isFalse();
+        assertThat(eve.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, SHOP, "orders"))).isTrue();
+        assertThat(eve.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, SHOP, "orders2"))).isFalse();
         assertThat(eve.rights().highest()).isEqualTo(Role.EDITOR);
     }
 
@@ -101,7 +101,7 @@ class GrantsTest {
                 .withMessage(
                         "role editor is needed on items/orders in namespace shop, which an admin of the namespace grants");
         assertThatExceptionOfType(ForbiddenException.class)
-                .isThrownBy(() -> eve().require(Role.ADMIN, Place.EVERYWHERE))
+                .isThrownBy(() -> eve().require(Role.ADMIN, AccessScope.EVERYWHERE))
                 .withMessage("role admin is needed everywhere, which an admin gives to a user");
     }
 
@@ -109,11 +109,11 @@ class GrantsTest {
     void letsAdminsOfANamespaceDecideAboutItAndNoOther() {
         fixture.user("bob", Role.NONE);
         grant(EVE, SHOP, "admin");
-        Holder bob = Holder.of(new UserName("bob"));
+        Grantee bob = Grantee.of(new UserName("bob"));
 
         grants.put(eve(), SHOP, bob, parsed("editor"), null);
 
-        assertThat(fixture.logIn("bob", PASSWORD).may(Role.EDITOR, Place.of(SHOP))).isTrue();
+        assertThat(fixture.logIn("bob", PASSWORD).may(Role.EDITOR, AccessScope.of(SHOP))).isTrue();
         assertThatExceptionOfType(ForbiddenException.class)
                 .isThrownBy(() -> grants.put(eve(), STOCK, bob, parsed("editor"), null));
         assertThatExceptionOfType(ForbiddenException.class)
@@ -141,8 +141,8 @@ class GrantsTest {
     void takesAwayAllThatAHolderHadWithTheHolder() {
         grant(EVE, SHOP, "editor");
         groups.put(ADMIN, new UserName("team"), null, new TreeSet<>(List.of(new UserName("eve"))));
-        grant(Holder.ofGroup(new UserName("team")), STOCK, "editor");
-        assertThat(eve().may(Role.EDITOR, Place.of(STOCK))).isTrue();
+        grant(Grantee.ofGroup(new UserName("team")), STOCK, "editor");
+        assertThat(eve().may(Role.EDITOR, AccessScope.of(STOCK))).isTrue();
 
         fixture.users.delete(ADMIN, new UserName("eve"));
         fixture.user("eve", Role.NONE);
@@ -151,10 +151,10 @@ class GrantsTest {
         groups.put(ADMIN, new UserName("team"), null, new TreeSet<>(List.of(new UserName("eve"))));
         groups.delete(ADMIN, new UserName("team"));
         groups.put(ADMIN, new UserName("team"), null, null);
-        grant(Holder.ofGroup(new UserName("team")), STOCK, "editor");
+        grant(Grantee.ofGroup(new UserName("team")), STOCK, "editor");
         assertThat(eve().rights()).as("a group of the same name").isEqualTo(Rights.of(Role.NONE));
         assertThatExceptionOfType(HolderNotFoundException.class)
-                .isThrownBy(() -> grant(Holder.of(new UserName("nobody")), SHOP, "reader"));
+                .isThrownBy(() -> grant(Grantee.of(new UserName("nobody")), SHOP, "reader"));
         assertThatExceptionOfType(UserNotFoundException.class).isThrownBy(
                 () -> groups.put(ADMIN, new UserName("team"), null, new TreeSet<>(List.of(new UserName("nobody")))));
         assertThatExceptionOfType(GroupNotFoundException.class)
@@ -192,9 +192,9 @@ class GrantsTest {
         Caller orders = fixture.show(issued.secret());
 
         assertThat(orders.name()).isEqualTo("shop:orders");
-        assertThat(orders.may(Role.APPLICATION, Place.of(Kind.SERVICES, SHOP, "orders"))).isTrue();
-        assertThat(orders.may(Role.APPLICATION, Place.of(Kind.SERVICES, SHOP, "payments"))).isFalse();
-        assertThat(orders.may(Role.READER, Place.of(Kind.SERVICES, SHOP, "payments"))).isTrue();
+        assertThat(orders.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, SHOP, "orders"))).isTrue();
+        assertThat(orders.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, SHOP, "payments"))).isFalse();
+        assertThat(orders.may(Role.READER, AccessScope.of(Kind.SERVICES, SHOP, "payments"))).isTrue();
         for (String readable : List.of("application", "application-prod", "orders", "orders-prod")) {
             assertThat(orders.may(Role.READER, item(readable))).as(readable).isTrue();
             assertThat(orders.may(Role.EDITOR, item(readable))).as(readable).isFalse();
@@ -202,12 +202,13 @@ class GrantsTest {
         for (String other : List.of("payments", "orders-admin", "application-gateway")) {
             assertThat(orders.may(Role.READER, item(other))).as(other).isFalse();
         }
-        assertThat(orders.may(Role.APPLICATION, Place.of(Kind.KEYS, SHOP, "orders:nightly"))).isTrue();
-        assertThat(orders.may(Role.APPLICATION, Place.of(Kind.KEYS, SHOP, "orders.nightly"))).isFalse();
-        assertThat(orders.may(Role.READER, Place.of(Kind.SERVICES, STOCK, "orders"))).isFalse();
+        assertThat(orders.may(Role.APPLICATION, AccessScope.of(Kind.KEYS, SHOP, "orders:nightly"))).isTrue();
+        assertThat(orders.may(Role.APPLICATION, AccessScope.of(Kind.KEYS, SHOP, "orders.nightly"))).isFalse();
+        assertThat(orders.may(Role.READER, AccessScope.of(Kind.SERVICES, STOCK, "orders"))).isFalse();
 
-        grant(Holder.of(ORDERS), STOCK, "reader items/shared");
-        assertThat(fixture.show(issued.secret()).may(Role.READER, Place.of(Kind.ITEMS, STOCK, "shared"))).isTrue();
+        grant(Grantee.of(ORDERS), STOCK, "reader items/shared");
+        assertThat(fixture.show(issued.secret()).may(Role.READER, AccessScope.of(Kind.ITEMS, STOCK, "shared")))
+                .isTrue();
         assertThatExceptionOfType(ForbiddenException.class)
                 .isThrownBy(() -> fixture.tokens.issue(orders, "another", null, null));
 
@@ -247,11 +248,11 @@ class GrantsTest {
         applications.put(ADMIN, ORDERS, null);
 
         assertThat(grants.whoMay(ADMIN, Role.EDITOR, SHOP, item("orders-eu"), 10)).containsExactlyInAnyOrder(
-                new Allowed(Holder.of(new UserName("root")), "admin everywhere"),
+                new Allowed(Grantee.of(new UserName("root")), "admin everywhere"),
                 new Allowed(EVE, "editor items/orders-*"));
         assertThat(grants.whoMay(ADMIN, Role.READER, SHOP, item("orders"), 10)).extracting(Allowed::holder)
-                .containsExactlyInAnyOrder(Holder.of(new UserName("root")), Holder.ofGroup(new UserName("readers")),
-                        Holder.of(ORDERS));
+                .containsExactlyInAnyOrder(Grantee.of(new UserName("root")), Grantee.ofGroup(new UserName("readers")),
+                        Grantee.of(ORDERS));
         assertThatExceptionOfType(ForbiddenException.class)
                 .isThrownBy(() -> grants.whoMay(eve(), Role.READER, SHOP, item("orders"), 10));
     }
@@ -261,8 +262,8 @@ class GrantsTest {
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             fixture.user("u" + i, Role.NONE);
-            grant(Holder.of(new UserName("u" + i)), SHOP, "reader");
-            grant(Holder.of(new UserName("u" + i)), STOCK, "reader");
+            grant(Grantee.of(new UserName("u" + i)), SHOP, "reader");
+            grant(Grantee.of(new UserName("u" + i)), STOCK, "reader");
             expected.add("user:u" + i);
         }
         List<String> listed = new ArrayList<>();

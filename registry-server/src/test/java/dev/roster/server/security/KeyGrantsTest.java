@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -58,7 +58,7 @@ class KeyGrantsTest {
     @Test
     void keepsKeysAndLocksApart() {
         assertThat(eveWith("editor keys").mayKeys(Role.READER, SHOP, KeyRange.prefix("a"))).isFalse();
-        assertThat(eveWith("editor kv").may(Role.READER, Place.of(Kind.KEYS, SHOP, "a"))).isFalse();
+        assertThat(eveWith("editor kv").may(Role.READER, AccessScope.of(Kind.KEYS, SHOP, "a"))).isFalse();
     }
 
     @Test
@@ -97,7 +97,7 @@ class KeyGrantsTest {
     void tellsWhoMayReadAKeyHoweverItIsWritten() {
         eveWith("reader kv/é/*");
 
-        assertThat(grants.whoMay(ADMIN, Role.READER, SHOP, Place.of(Kind.KV, SHOP, "é/a b"), 10))
+        assertThat(grants.whoMay(ADMIN, Role.READER, SHOP, AccessScope.of(Kind.KV, SHOP, "é/a b"), 10))
                 .extracting(Grants.Allowed::by).containsExactly("reader kv/%C3%A9/*");
     }
 
@@ -121,7 +121,7 @@ class KeyGrantsTest {
     /** These bytes stay as they are: version, one grant, who gave it, and when. */
     @Test
     void readsAGrantAsDataVersionThreeStoresIt() {
-        Holder eve = Holder.of(fixture.user("eve", Role.NONE).name());
+        Grantee eve = Grantee.of(fixture.user("eve", Role.NONE).name());
         Key key = StoredGrants.key(eve, SHOP);
         grants.put(ADMIN, SHOP, eve, List.of(Grant.parse("reader kv//a%FF/*")), null);
 
@@ -144,7 +144,7 @@ class KeyGrantsTest {
             List<KeyRange> parts = rights.allowedKeys(Role.EDITOR, SHOP, range);
             boolean all = true;
             for (Key key : edges) {
-                boolean may = rights.allow(Role.EDITOR, Place.of(Kind.KV, SHOP, KeyNames.of(key)));
+                boolean may = rights.allow(Role.EDITOR, AccessScope.of(Kind.KV, SHOP, KeyNames.of(key)));
                 all &= may || !(range.contains(key) || key.equals(range.from()));
                 assertThat(parts.stream().filter(part -> part.contains(key)).count()).as("seed %d", seed)
                         .isEqualTo(may && range.contains(key) ? 1 : 0);
@@ -174,7 +174,7 @@ class KeyGrantsTest {
     }
 
     private Caller eveWith(String... granted) {
-        grants.put(ADMIN, SHOP, Holder.of(fixture.user("eve", Role.NONE).name()),
+        grants.put(ADMIN, SHOP, Grantee.of(fixture.user("eve", Role.NONE).name()),
                 Stream.of(granted).map(Grant::parse).toList(), null);
         return fixture.logIn("eve", PASSWORD);
     }

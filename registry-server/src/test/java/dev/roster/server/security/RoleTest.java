@@ -23,7 +23,7 @@ class RoleTest {
         Caller caller = new Caller("eve", Role.READER, Caller.Means.PASSWORD, "192.0.2.7", null);
 
         assertThatExceptionOfType(ForbiddenException.class)
-                .isThrownBy(() -> caller.require(Role.EDITOR, Place.EVERYWHERE))
+                .isThrownBy(() -> caller.require(Role.EDITOR, AccessScope.EVERYWHERE))
                 .withMessage("role editor is needed, the caller has role reader");
     }
 }

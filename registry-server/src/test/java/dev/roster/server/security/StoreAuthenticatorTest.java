@@ -124,7 +124,7 @@ class StoreAuthenticatorTest {
 
     @Test
     void neverLocksOutWhoIsElsewhere() {
-        for (int i = 0; i < 3 * SignInPace.FAILURES_PER_ADDRESS; i++) {
+        for (int i = 0; i < 3 * LoginThrottle.FAILURES_PER_ADDRESS; i++) {
             tries("eve", "198.51.100." + i % 7);
             tries("nobody-" + i, "198.51.100." + i % 7);
         }
@@ -136,7 +136,7 @@ class StoreAuthenticatorTest {
 
     @Test
     void letsInAfterAMomentWhoSharesTheAddressOfAStranger() {
-        for (int i = 0; i < SignInPace.FAILURES_PER_ADDRESS + 5; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_ADDRESS + 5; i++) {
             tries("nobody-" + i, "198.51.100.1");
         }
         Instant before = fixture.instant();
@@ -148,12 +148,12 @@ class StoreAuthenticatorTest {
     @Test
     void slowsDownWhoGuesses() {
         Instant begin = fixture.instant();
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER; i++) {
             refuses("eve", WRONG, "198.51.100.1");
         }
         assertThat(fixture.instant()).isEqualTo(begin);
 
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER; i++) {
             refuses("eve", WRONG, "198.51.100.1");
         }
         assertThat(Duration.between(begin, fixture.instant())).isEqualTo(FailedLogins.WINDOW);
@@ -162,14 +162,14 @@ class StoreAuthenticatorTest {
 
     @Test
     void givesManyAddressesThatGuessForOneUserFewerAttempts() {
-        for (int i = 0; i < SignInPace.FAILURES_OF_AN_ATTACK; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_OF_AN_ATTACK; i++) {
             refuses("eve", WRONG, "198.51.100." + i % 6);
         }
 
         assertThatExceptionOfType(TooManyAttemptsException.class)
                 .isThrownBy(() -> fixture.logIn("eve", WRONG, "198.51.100.1"));
         Instant before = fixture.instant();
-        for (int i = 0; i < SignInPace.FAILURES_UNDER_ATTACK; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_UNDER_ATTACK; i++) {
             refuses("eve", WRONG, "192.0.2.7");
         }
         assertThat(fixture.instant()).isEqualTo(before);
@@ -196,13 +196,13 @@ class StoreAuthenticatorTest {
     @CsvSource({"2001:db8::1, 2001:db8::ffff:1, true", "2001:db8::1, 2001:db8:0:1::1, false",
             "192.0.2.1, 192.0.2.2, false", "192.0.2.1, 192.0.2.1, true"})
     void takesANetworkOfIpv6ForOneAddress(String one, String other, boolean same) {
-        assertThat(SignInPace.network(one).equals(SignInPace.network(other))).isEqualTo(same);
+        assertThat(LoginThrottle.network(one).equals(LoginThrottle.network(other))).isEqualTo(same);
     }
 
     @Test
     void doesNotLockOutWhoHasSignedInAlready() {
         fixture.logIn("eve", PASSWORD);
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER; i++) {
             refuses("eve", WRONG);
         }
 
@@ -211,7 +211,7 @@ class StoreAuthenticatorTest {
 
     @Test
     void startsCountingAnewAfterSuccess() {
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER - 1; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER - 1; i++) {
             refuses("eve", WRONG);
         }
         fixture.logIn("eve", PASSWORD);
@@ -278,7 +278,7 @@ class StoreAuthenticatorTest {
         StoreAuthenticator authenticator = authenticator(store, () -> true);
         store.failLinearizableReads(new StoreUnavailableException(Duration.ofSeconds(1)));
         Instant begin = fixture.instant();
-        for (int i = 0; i < SignInPace.FAILURES_PER_USER + 1; i++) {
+        for (int i = 0; i < LoginThrottle.FAILURES_PER_USER + 1; i++) {
             assertUndecided(authenticator, new Credentials.Password("eve", WRONG));
         }
         assertThat(fixture.instant()).isAfter(begin);

@@ -5,7 +5,7 @@ import static dev.roster.server.security.SecurityFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.BackupReader.BackupHeader;
 import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Restore;
@@ -69,8 +69,8 @@ class StoredAccessTest {
         Groups groups = new Groups(of.store, of);
         groups.put(ADMIN, TEAM, Role.READER, new TreeSet<>(List.of(EVE)));
         Grants grants = new Grants(of.store, of);
-        grants.put(ADMIN, SHOP, Holder.of(EVE), List.of(Grant.parse("editor items/orders-*")), null);
-        grants.put(ADMIN, STOCK, Holder.ofGroup(TEAM), List.of(Grant.parse("application services")), null);
+        grants.put(ADMIN, SHOP, Grantee.of(EVE), List.of(Grant.parse("editor items/orders-*")), null);
+        grants.put(ADMIN, STOCK, Grantee.ofGroup(TEAM), List.of(Grant.parse("application services")), null);
         Applications applications = new Applications(of.store, of.random, of);
         applications.put(ADMIN, ORDERS, List.of("prod"));
         Duration year = Duration.ofDays(366);
@@ -107,21 +107,21 @@ class StoredAccessTest {
         assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.GRANTS);
 
         Caller eve = fixture.logIn("eve", PASSWORD);
-        assertThat(eve.may(Role.EDITOR, Place.of(Kind.ITEMS, SHOP, "orders-eu"))).isTrue();
-        assertThat(eve.may(Role.EDITOR, Place.of(Kind.ITEMS, SHOP, "orders"))).isFalse();
-        assertThat(eve.may(Role.APPLICATION, Place.of(Kind.SERVICES, STOCK, "any"))).as("by the group").isTrue();
-        assertThat(eve.may(Role.APPLICATION, Place.of(Kind.SERVICES, SHOP, "any"))).isFalse();
-        assertThat(eve.may(Role.READER, Place.EVERYWHERE)).as("by the group").isTrue();
+        assertThat(eve.may(Role.EDITOR, AccessScope.of(Kind.ITEMS, SHOP, "orders-eu"))).isTrue();
+        assertThat(eve.may(Role.EDITOR, AccessScope.of(Kind.ITEMS, SHOP, "orders"))).isFalse();
+        assertThat(eve.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, STOCK, "any"))).as("by the group").isTrue();
+        assertThat(eve.may(Role.APPLICATION, AccessScope.of(Kind.SERVICES, SHOP, "any"))).isFalse();
+        assertThat(eve.may(Role.READER, AccessScope.EVERYWHERE)).as("by the group").isTrue();
 
         Caller limited = fixture.show(secret(fixture, "limited"));
-        assertThat(limited.may(Role.READER, Place.of(Kind.ITEMS, SHOP, "orders-eu"))).isTrue();
-        assertThat(limited.may(Role.EDITOR, Place.of(Kind.ITEMS, SHOP, "orders-eu"))).isFalse();
-        assertThat(limited.may(Role.READER, Place.of(Kind.ITEMS, SHOP, "orders-us"))).isFalse();
+        assertThat(limited.may(Role.READER, AccessScope.of(Kind.ITEMS, SHOP, "orders-eu"))).isTrue();
+        assertThat(limited.may(Role.EDITOR, AccessScope.of(Kind.ITEMS, SHOP, "orders-eu"))).isFalse();
+        assertThat(limited.may(Role.READER, AccessScope.of(Kind.ITEMS, SHOP, "orders-us"))).isFalse();
 
         Caller orders = fixture.show(secret(fixture, "application"));
         assertThat(orders.name()).isEqualTo("shop:orders");
-        assertThat(orders.may(Role.READER, Place.of(Kind.ITEMS, SHOP, "orders-prod"))).isTrue();
-        assertThat(orders.may(Role.READER, Place.of(Kind.ITEMS, SHOP, "payments"))).isFalse();
+        assertThat(orders.may(Role.READER, AccessScope.of(Kind.ITEMS, SHOP, "orders-prod"))).isTrue();
+        assertThat(orders.may(Role.READER, AccessScope.of(Kind.ITEMS, SHOP, "payments"))).isFalse();
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.roster.server.cluster.FakePeers;
 import dev.roster.server.protocol.TicketKeys;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.security.Voucher.Person;
+import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.Revision;
 import java.time.Duration;
 import java.util.Base64;

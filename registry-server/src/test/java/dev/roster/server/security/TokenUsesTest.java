@@ -92,9 +92,9 @@ class TokenUsesTest {
         Token narrower = fixture.tokens.narrow(ADMIN, token.token().id(), use).token();
 
         Caller now = fixture.show(token.secret());
-        assertThat(now.may(Role.EDITOR, Place.of(SHOP))).isTrue();
-        assertThat(now.may(Role.ADMIN, Place.of(SHOP))).isFalse();
-        assertThat(now.may(Role.READER, Place.of(STOCK))).isFalse();
+        assertThat(now.may(Role.EDITOR, AccessScope.of(SHOP))).isTrue();
+        assertThat(now.may(Role.ADMIN, AccessScope.of(SHOP))).isFalse();
+        assertThat(now.may(Role.READER, AccessScope.of(STOCK))).isFalse();
         assertThat(narrower.mayMoreThan(use)).isFalse();
         assertThatExceptionOfType(AccessConflictException.class)
                 .isThrownBy(() -> fixture.tokens.narrow(ADMIN, token.token().id(), use));

@@ -3,9 +3,9 @@ package dev.roster.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.backup.Disk;
-import dev.roster.server.backup.Storage;
 import dev.roster.server.backup.s3.S3Credentials;
+import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.roster.server.outlet.SyslogReceiver;
+import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.store.raft.MemberAddress;
 import java.net.InetAddress;
 import java.nio.file.Path;

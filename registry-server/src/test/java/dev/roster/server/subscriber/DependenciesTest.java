@@ -18,12 +18,9 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Dependencies;
-import dev.roster.server.subscriber.SubscriberName;
-import dev.roster.server.subscriber.Subscribers;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +80,7 @@ class DependenciesTest {
 
     @Test
     void tellsOfOtherServicesNoMoreThanTheListOfSubscribers() {
-        Caller team = Callers.reading(Place.Kind.SERVICES, "orders");
+        Caller team = Callers.reading(AccessScope.Kind.SERVICES, "orders");
 
         assertThat(list(team, null)).containsExactly("caller default:checkout > orders 1", "caller shop > orders 3");
         assertThatThrownBy(() -> list(team, new ServiceName("checkout"))).isInstanceOf(ForbiddenException.class);

@@ -12,7 +12,7 @@ import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Revision;
-import dev.roster.server.subscriber.Audience.Subscriber;
+import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import dev.roster.server.subscriber.Subscribers.TooManyFollowedException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

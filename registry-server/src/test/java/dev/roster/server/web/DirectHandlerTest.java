@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.ServerTest;
+import dev.roster.server.admission.BodyBudget;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Shortcut.QuickChange;
 import java.lang.reflect.Method;

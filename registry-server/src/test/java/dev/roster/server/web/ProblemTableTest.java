@@ -3,14 +3,18 @@ package dev.roster.server.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.roster.server.security.AccessException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.security.AccessException;
 import dev.roster.server.security.ApplicationName;
-import dev.roster.server.security.Holder;
-import dev.roster.server.store.DataVersion;
+import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.TokenId;
 import dev.roster.server.security.UserName;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Revision;
@@ -83,7 +87,7 @@ class ProblemTableTest {
     private static Object argument(Class<?> type) {
         return Stream.<Object>of("text", Role.READER, new UserName("eve"),
                 new ApplicationName(NamespaceName.DEFAULT, "orders"),
-                Holder.of(new UserName("eve")), DataVersion.FIRST, List.of("m2"), new TokenId("0123456789abcdef"),
+                Grantee.of(new UserName("eve")), DataVersion.FIRST, List.of("m2"), new TokenId("0123456789abcdef"),
                 Duration.ofSeconds(1), new Revision(7), new LeaseId(7), Key.of("k"), 7L, true)
                 .filter(MethodType.methodType(type).wrap().returnType()::isInstance).findFirst()
                 .orElseThrow(() -> new AssertionError("no example of " + type));

@@ -3,6 +3,8 @@ package dev.roster.server.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.ReadsOutput;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.system.CapturedOutput;

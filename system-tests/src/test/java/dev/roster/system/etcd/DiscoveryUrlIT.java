@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.security.Role;
 import dev.roster.client.RosterClient;
-import dev.roster.server.discovery.ClusterMembers;
-import dev.roster.server.discovery.UrlDiscovery;
+import dev.roster.server.cluster.bootstrap.ClusterMembers;
+import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.settings.DiscoveryProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.settings.StartRefusedException;

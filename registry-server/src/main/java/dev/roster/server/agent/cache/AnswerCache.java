@@ -1,8 +1,8 @@
 package dev.roster.server.agent.cache;
 
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.cache.CacheFiles.Stored;
-import dev.roster.server.agent.cache.Holder.Slot;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * The last answers of the servers. All are in memory, sealed; {@link #flush} brings the disk up to date. When it is full, the holder that
  * has most loses its oldest answer, so that one caller cannot push out those of the others. Thread-safe.
  */
-public final class AnswerCache implements Troubled, AutoCloseable {
+public final class AnswerCache implements FailureSource, AutoCloseable {
     /** What an answer counts beyond its bytes: a block of the disk. It also bounds the number of files. */
     static final int ENTRY_BYTES = 4096;
 
@@ -77,7 +77,7 @@ public final class AnswerCache implements Troubled, AutoCloseable {
     /** The answers of one holder, the one that was confirmed longest ago first. */
     private static final class Shelf {
         private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-        private Terms terms = Terms.UNKNOWN;
+        private TokenInfo terms = TokenInfo.UNKNOWN;
         private long bytes;
     }
 
@@ -148,7 +148,7 @@ public final class AnswerCache implements Troubled, AutoCloseable {
     }
 
     /** Tells whether a holder has any answer. */
-    public synchronized boolean has(Holder holder) {
+    public synchronized boolean has(TokenIdentity holder) {
         return shelves.containsKey(holder.id());
     }
 
@@ -214,7 +214,7 @@ public final class AnswerCache implements Troubled, AutoCloseable {
     }
 
     /** Drops all answers of a holder. */
-    public synchronized void forget(Holder holder) {
+    public synchronized void forget(TokenIdentity holder) {
         Shelf shelf = shelves.get(holder.id());
         if (shelf != null) {
             List.copyOf(shelf.entries.keySet()).forEach(slot -> remove(holder.id(), slot));
@@ -222,13 +222,13 @@ public final class AnswerCache implements Troubled, AutoCloseable {
     }
 
     /** Returns what was said of a holder's token. It is kept as long as the holder has answers. */
-    public synchronized Terms terms(Holder holder) {
+    public synchronized TokenInfo terms(TokenIdentity holder) {
         Shelf shelf = shelves.get(holder.id());
-        return shelf == null ? Terms.UNKNOWN : shelf.terms;
+        return shelf == null ? TokenInfo.UNKNOWN : shelf.terms;
     }
 
     /** Notes what the servers say of a holder's token. */
-    public synchronized void setTerms(Holder holder, Terms terms) {
+    public synchronized void setTerms(TokenIdentity holder, TokenInfo terms) {
         Shelf shelf = shelves.get(holder.id());
         if (shelf != null && !shelf.terms.equals(terms)) {
             shelf.terms = terms;

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The cache on disk: a file for each answer, with the {@link Terms} of its token and the sealed bytes. The time of the file says when a server
+ * The cache on disk: a file for each answer, with the {@link TokenInfo} of its token and the sealed bytes. The time of the file says when a server
  * last confirmed it. Nothing is synced, since a torn file fails to decrypt and is dropped. For one thread at a time.
  */
 final class CacheFiles {
@@ -26,7 +26,7 @@ final class CacheFiles {
     private final Path directory;
 
     /** An answer as it is on disk. */
-    record Stored(String holder, String slot, Terms terms, ByteBuffer sealed, Instant confirmedAt) {}
+    record Stored(String holder, String slot, TokenInfo terms, ByteBuffer sealed, Instant confirmedAt) {}
 
     /** Makes the directory, and closes it to other users. */
     CacheFiles(Path directory) throws IOException {
@@ -54,7 +54,7 @@ final class CacheFiles {
                 continue;
             }
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-            Terms terms = new Terms(bytes.getLong(), bytes.getLong());
+            TokenInfo terms = new TokenInfo(bytes.getLong(), bytes.getLong());
             byte[] sealed = new byte[bytes.remaining()];
             bytes.get(sealed);
             reader.accept(new Stored(name.group(1), name.group(2), terms, ByteBuffer.wrap(sealed),

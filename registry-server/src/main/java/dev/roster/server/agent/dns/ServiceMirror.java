@@ -9,12 +9,12 @@ import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.client.WatchOperations;
 import dev.roster.client.Watched;
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.AnswerCache.Kept;
-import dev.roster.server.agent.cache.Holder;
-import dev.roster.server.agent.cache.Holder.Slot;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -43,7 +43,7 @@ import tools.jackson.databind.util.ByteBufferBackedInputStream;
  * Follows all services of a namespace that DNS may tell of, so that in an outage it also has those that nobody has asked for yet. A stream
  * names its services, so {@link #look} finds new ones by listing. Thread-safe; {@link #snapshot} never waits.
  */
-public final class ServiceMirror implements Troubled, AutoCloseable {
+public final class ServiceMirror implements FailureSource, AutoCloseable {
     /** How often {@link #look} is to be called. */
     public static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
@@ -56,7 +56,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
     private final NamespaceName namespace;
     private final Caller asker;
     private final AnswerCache cache;
-    private final Supplier<Holder> holders;
+    private final Supplier<TokenIdentity> holders;
     private final InstantSource clock;
     private final RegistryCopy copy;
     private volatile boolean complete;
@@ -65,7 +65,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
 
     // Guarded by this.
     private final Map<String, Followed> followed = new HashMap<>();
-    private Holder holder;
+    private TokenIdentity holder;
     private boolean namesUnsaved;
 
     private static final class Followed {
@@ -82,7 +82,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
      * @param asker whom DNS answers
      * @param holders gives the holder of the client's token
      */
-    public ServiceMirror(RosterClient client, Caller asker, AnswerCache cache, Supplier<Holder> holders,
+    public ServiceMirror(RosterClient client, Caller asker, AnswerCache cache, Supplier<TokenIdentity> holders,
             InstantSource clock,
             MeterRegistry meters) {
         this.client = client;
@@ -212,7 +212,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
     private synchronized void take(ServiceInstances service) {
         Followed one = followed.get(service.service());
         if (one != null) {
-            copy.put(Copies.of(service));
+            copy.put(RecordConverter.of(service));
             namesUnsaved |= one.state == null;
             one.state = service;
             one.unsaved = true;
@@ -229,7 +229,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
 
     private void drop(String name) {
         Optional.ofNullable(followed.remove(name)).map(one -> one.watch).ifPresent(Watched::close);
-        copy.put(Copies.of(new ServiceInstances(namespace.value(), name, 0, List.of())));
+        copy.put(RecordConverter.of(new ServiceInstances(namespace.value(), name, 0, List.of())));
         cache.remove(slot(name));
     }
 
@@ -241,7 +241,7 @@ public final class ServiceMirror implements Troubled, AutoCloseable {
 
     /** What the cache lacks, as after a renewal of the token, is saved anew. */
     private void confirm() {
-        Holder now = holders.get();
+        TokenIdentity now = holders.get();
         if (!now.id().equals(holder.id())) {
             cache.forget(holder);
             holder = now;

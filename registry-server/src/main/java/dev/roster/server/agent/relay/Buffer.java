@@ -40,7 +40,7 @@ final class Buffer implements AutoCloseable {
     }
 
     /** Counts bytes that are held elsewhere, such as an answer from the cache. More than its most counts as that. */
-    void reserve(long length) throws Refusal {
+    void reserve(long length) throws RelayError {
         int permits = Math.clamp(length, 0, maxBytes);
         if (!room.tryAcquire(permits)) {
             throw noRoom();
@@ -48,8 +48,8 @@ final class Buffer implements AutoCloseable {
         counted += permits;
     }
 
-    static Refusal noRoom() {
-        return new Refusal(Refusal.Kind.OVERLOADED,
+    static RelayError noRoom() {
+        return new RelayError(RelayError.Kind.OVERLOADED,
                 "Other requests take all the memory that the agent has for them: try again");
     }
 

@@ -3,8 +3,8 @@ package dev.roster.server.agent.relay;
 import dev.roster.api.security.Identity;
 import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.Holder;
-import dev.roster.server.agent.cache.Terms;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.cache.TokenInfo;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -50,12 +50,12 @@ public final class Callers {
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     private static final class Known {
-        private final Holder holder;
+        private final TokenIdentity holder;
         private final String authorization;
         private final Set<Closeable> streams = ConcurrentHashMap.newKeySet();
         private Instant checkedAt = Instant.EPOCH;
 
-        Known(Holder holder, String authorization) {
+        Known(TokenIdentity holder, String authorization) {
             this.holder = holder;
             this.authorization = authorization;
         }
@@ -69,22 +69,22 @@ public final class Callers {
     }
 
     /** Returns whose answers a request gets from the cache; empty for a password, which the cache would help to guess. */
-    static Optional<Holder> holderOf(Outgoing request) {
+    static Optional<TokenIdentity> holderOf(UpstreamRequest request) {
         String authorization = request.authorization();
         return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? Optional.of(new Holder(authorization))
+                ? Optional.of(new TokenIdentity(authorization))
                 : Optional.empty();
     }
 
     /** Has a token checked from now on, if it has answers. */
-    void remember(Holder holder, Outgoing request) {
+    void remember(TokenIdentity holder, UpstreamRequest request) {
         if (cache.has(holder)) {
             known.computeIfAbsent(holder.id(), _ -> new Known(holder, request.authorization()));
         }
     }
 
     /** Has a stream closed if the answers of its holder are dropped, so that it is resumed and fills the cache anew. Returns the undoing. */
-    Runnable attach(Holder holder, Outgoing request, Closeable stream) {
+    Runnable attach(TokenIdentity holder, UpstreamRequest request, Closeable stream) {
         Known caller = known.compute(holder.id(), (_, before) -> {
             Known now = before == null ? new Known(holder, request.authorization()) : before;
             now.streams.add(stream);
@@ -94,7 +94,7 @@ public final class Callers {
     }
 
     /** Drops all answers of a holder. */
-    void forget(Holder holder) {
+    void forget(TokenIdentity holder) {
         cache.forget(holder);
         Known caller = known.remove(holder.id());
         if (caller != null) {
@@ -112,7 +112,7 @@ public final class Callers {
                 try {
                     check(caller);
                     caller.checkedAt = now;
-                } catch (Refusal e) {
+                } catch (RelayError e) {
                     return;
                 } catch (IOException | JacksonException | DateTimeException e) {
                     log.debug("A token could not be checked", e);
@@ -122,16 +122,17 @@ public final class Callers {
         }
     }
 
-    private void check(Known caller) throws Refusal, IOException {
-        try (Reply reply = servers.send(Outgoing.get("/api/v1/identity", caller.authorization, PATIENCE))) {
+    private void check(Known caller) throws RelayError, IOException {
+        try (UpstreamResponse reply = servers
+                .send(UpstreamRequest.get("/api/v1/identity", caller.authorization, PATIENCE))) {
             if (reply.status() == 401) {
                 forget(caller.holder);
             } else if (reply.status() == 200) {
                 Identity identity = Wire.JSON.readValue(reply.body().readNBytes(MAX_ANSWER_BYTES), Identity.class);
                 long rights = ByteBuffer.wrap(sha256(Wire.JSON.writeValueAsString(identity))).getLong() | 1;
-                Terms before = cache.terms(caller.holder);
+                TokenInfo before = cache.terms(caller.holder);
                 if (before.rights() == 0) {
-                    cache.setTerms(caller.holder, new Terms(rights, endMillis(caller.authorization)));
+                    cache.setTerms(caller.holder, new TokenInfo(rights, endMillis(caller.authorization)));
                 } else if (before.rights() != rights) {
                     forget(caller.holder);
                 }
@@ -140,7 +141,7 @@ public final class Callers {
     }
 
     /** A provider's token says when it ends, and the servers have just accepted it. Roster's own are listed, under their SHA-256. */
-    private long endMillis(String authorization) throws Refusal, IOException {
+    private long endMillis(String authorization) throws RelayError, IOException {
         if (authorization.isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -167,8 +168,9 @@ public final class Callers {
         return Long.MAX_VALUE;
     }
 
-    private JsonNode tokens(String query, String authorization) throws Refusal, IOException {
-        try (Reply reply = servers.send(Outgoing.get("/api/v1/tokens?limit=1000" + query, authorization, PATIENCE))) {
+    private JsonNode tokens(String query, String authorization) throws RelayError, IOException {
+        try (UpstreamResponse reply = servers
+                .send(UpstreamRequest.get("/api/v1/tokens?limit=1000" + query, authorization, PATIENCE))) {
             if (reply.isUnavailable() || reply.status() == 429) {
                 throw new IOException("the list of tokens is answered " + reply.status());
             }

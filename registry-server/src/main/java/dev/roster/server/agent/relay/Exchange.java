@@ -135,7 +135,7 @@ final class Exchange {
     }
 
     /** Takes over status and headers of a server's answer. */
-    void begin(Reply reply) {
+    void begin(UpstreamResponse reply) {
         response.setStatus(reply.status());
         reply.headers().map().forEach((name, values) -> {
             if (!OF_THE_HOP.contains(name.toLowerCase(Locale.ROOT))) {
@@ -162,7 +162,7 @@ final class Exchange {
         }
     }
 
-    void pass(Reply reply) throws IOException {
+    void pass(UpstreamResponse reply) throws IOException {
         begin(reply);
         copy(reply.body());
     }
@@ -174,7 +174,7 @@ final class Exchange {
         end(body);
     }
 
-    void refuse(Refusal refusal) throws IOException {
+    void refuse(RelayError refusal) throws IOException {
         Problem problem = refusal.problem(path());
         if (problem.status() == 503) {
             setHeader("Retry-After", "1");

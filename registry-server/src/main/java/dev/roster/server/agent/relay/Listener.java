@@ -1,6 +1,6 @@
 package dev.roster.server.agent.relay;
 
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.Wire;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ public final class Listener implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
     private final Relay relay;
-    private final Troubled parts;
+    private final FailureSource parts;
     private final Supplier<String> metrics;
     private final Server server;
     private final ServerConnector connector;
@@ -51,7 +51,8 @@ public final class Listener implements AutoCloseable {
      * @param executor runs each request, which may wait for long
      * @throws IOException if the port is taken, or not allowed
      */
-    public Listener(InetSocketAddress address, Relay relay, Troubled parts, Supplier<String> metrics, Executor executor)
+    public Listener(InetSocketAddress address, Relay relay, FailureSource parts, Supplier<String> metrics,
+            Executor executor)
             throws IOException {
         this.relay = relay;
         this.parts = parts;
@@ -87,8 +88,8 @@ public final class Listener implements AutoCloseable {
     }
 
     private void serve(Exchange exchange) throws IOException, InterruptedException {
-        if (exchange.header("Via").contains(Outgoing.VIA)) {
-            exchange.refuse(new Refusal(Refusal.Kind.NO_SERVER,
+        if (exchange.header("Via").contains(UpstreamRequest.VIA)) {
+            exchange.refuse(new RelayError(RelayError.Kind.NO_SERVER,
                     "roster.agent.servers names an agent: name the servers themselves"));
         } else if (exchange.path().equals("/actuator/health")) {
             List<String> troubles = parts.troubles();

@@ -2,8 +2,8 @@ package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.AnswerCache.Kept;
-import dev.roster.server.agent.cache.Holder;
-import dev.roster.server.agent.cache.Holder.Slot;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ final class Lookups {
 
     /** An answer as it is kept: status, media type and entity tag on a line each, then the body. */
     private record Answer(int status, String type, String tag, ByteBuffer body) {
-        static byte[] write(Reply reply, byte[] body) {
+        static byte[] write(UpstreamResponse reply, byte[] body) {
             byte[] head = (reply.status() + "\n" + reply.header("Content-Type") + "\n" + reply.header("ETag") + "\n")
                     .getBytes(StandardCharsets.ISO_8859_1);
             return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
@@ -64,16 +64,16 @@ final class Lookups {
                 && !exchange.isLinearizable();
     }
 
-    Outcome serve(Exchange exchange, Outgoing request, Holder holder)
-            throws IOException, Refusal, InterruptedException {
+    Outcome serve(Exchange exchange, UpstreamRequest request, TokenIdentity holder)
+            throws IOException, RelayError, InterruptedException {
         Slot slot = holder.slot(exchange.question());
         Duration wait = waitOf(exchange);
-        try (Reply reply = servers.send(request.within(cache.has(slot) ? PATIENCE.plus(wait) : null))) {
+        try (UpstreamResponse reply = servers.send(request.within(cache.has(slot) ? PATIENCE.plus(wait) : null))) {
             if (!reply.leavesItToTheCache() || !cache.has(slot)) {
                 pass(exchange, reply, slot);
                 return Outcome.PASSED;
             }
-        } catch (Refusal away) {
+        } catch (RelayError away) {
             if (!cache.has(slot)) {
                 throw away;
             }
@@ -87,7 +87,7 @@ final class Lookups {
         return Outcome.STALE;
     }
 
-    private void pass(Exchange exchange, Reply reply, Slot slot) throws IOException, Refusal {
+    private void pass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
         switch (reply.status()) {
             case 200, 404 -> {
                 keepAndPass(exchange, reply, slot);
@@ -109,7 +109,7 @@ final class Lookups {
         exchange.pass(reply);
     }
 
-    private void keepAndPass(Exchange exchange, Reply reply, Slot slot) throws IOException, Refusal {
+    private void keepAndPass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
         try (Buffer buffer = new Buffer(room, cache.limits().maxAnswerBytes())) {
             boolean whole = read(reply, buffer);
             byte[] body = buffer.toArray();
@@ -129,19 +129,19 @@ final class Lookups {
         }
     }
 
-    private static boolean read(Reply reply, Buffer buffer) throws Refusal {
+    private static boolean read(UpstreamResponse reply, Buffer buffer) throws RelayError {
         try {
             return buffer.fill(reply.body());
         } catch (IOException e) {
-            throw new Refusal(Refusal.Kind.NO_SERVER, "The server's answer broke off: " + Upstream.reason(e));
+            throw new RelayError(RelayError.Kind.NO_SERVER, "The server's answer broke off: " + Upstream.reason(e));
         }
     }
 
     /** Answers from the cache; if the caller has that answer, only sets the headers and returns false. */
-    private boolean answerStale(Exchange exchange, Slot slot) throws IOException, Refusal {
+    private boolean answerStale(Exchange exchange, Slot slot) throws IOException, RelayError {
         try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
             held.reserve(cache.sizeOf(slot));
-            Kept kept = cache.find(slot).orElseThrow(Refusal::lostAnswer);
+            Kept kept = cache.find(slot).orElseThrow(RelayError::lostAnswer);
             Answer answer = Answer.read(kept);
             exchange.markStale(kept.age());
             if (!answer.tag.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.roster.server.agent.relay;
 
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.cache.TokenIdentity;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -58,33 +58,34 @@ public final class Relay {
     void serve(Exchange exchange) throws IOException, InterruptedException {
         try (Buffer buffer = new Buffer(room, MAX_BODY_BYTES)) {
             if (!API.matcher(exchange.path()).matches()) {
-                throw new Refusal(Refusal.Kind.NOT_FOUND,
+                throw new RelayError(RelayError.Kind.NOT_FOUND,
                         "This is an agent. It serves /api/v1, /actuator/health and /actuator/prometheus; the console is at the servers");
             }
             String authorization = authorization(exchange);
             serve(exchange, authorization, body(exchange, buffer));
-        } catch (Refusal refusal) {
+        } catch (RelayError refusal) {
             count(Outcome.REFUSED);
             exchange.refuse(refusal);
         }
     }
 
     private void serve(Exchange exchange, String authorization, byte[] body)
-            throws IOException, Refusal, InterruptedException {
+            throws IOException, RelayError, InterruptedException {
         String method = exchange.method();
         boolean watches = method.equals("POST") && exchange.path().equals(Streams.PATH);
-        Outgoing request = new Outgoing(method, exchange.target(), exchange.headersToPassOn(), authorization,
+        UpstreamRequest request = new UpstreamRequest(method, exchange.target(), exchange.headersToPassOn(),
+                authorization,
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body),
                 watches || method.equals("GET") || method.equals("HEAD"), null);
         requireValid(request);
-        Optional<Holder> holder = Callers.holderOf(request);
+        Optional<TokenIdentity> holder = Callers.holderOf(request);
         Optional<WatchRequest> wanted = watches && !exchange.isLinearizable() ? Streams.wanted(body) : Optional.empty();
         if (holder.isPresent() && wanted.isPresent()) {
             streams.serve(exchange, request, holder.get(), wanted.get(), this::count);
         } else if (holder.isPresent() && Lookups.isOne(exchange)) {
             count(lookups.serve(exchange, request, holder.get()));
         } else {
-            try (Reply reply = servers.send(request)) {
+            try (UpstreamResponse reply = servers.send(request)) {
                 count(Outcome.PASSED);
                 exchange.pass(reply);
             }
@@ -92,38 +93,38 @@ public final class Relay {
     }
 
     /** Without the JDK's message, which would quote the header. */
-    private static void requireValid(Outgoing request) throws Refusal {
+    private static void requireValid(UpstreamRequest request) throws RelayError {
         try {
             var _ = request.to(URI.create("http://localhost"));
         } catch (IllegalArgumentException e) {
-            throw new Refusal(Refusal.Kind.MALFORMED, "The method or a header cannot be passed on");
+            throw new RelayError(RelayError.Kind.MALFORMED, "The method or a header cannot be passed on");
         }
     }
 
     /** Whoever shows nothing is trusted for being on this host, so it must be, and no page in a browser. */
-    private String authorization(Exchange exchange) throws Refusal {
+    private String authorization(Exchange exchange) throws RelayError {
         String own = exchange.header("Authorization");
         if (!own.isEmpty()) {
             return own;
         }
         if (!exchange.isFromThisHost()) {
-            throw new Refusal(Refusal.Kind.UNAUTHENTICATED,
+            throw new RelayError(RelayError.Kind.UNAUTHENTICATED,
                     "The agent takes requests without credentials only on loopback: send a token");
         }
         if (exchange.mayBeFromWebPage()) {
-            throw new Refusal(Refusal.Kind.CROSS_SITE,
+            throw new RelayError(RelayError.Kind.CROSS_SITE,
                     "The agent takes requests without credentials only from programs that call it localhost or by its address: send a token");
         }
         return anonymous.get();
     }
 
     /** The whole body is read first, so that it can be sent to a second server. */
-    private static byte[] body(Exchange exchange, Buffer buffer) throws IOException, Refusal {
+    private static byte[] body(Exchange exchange, Buffer buffer) throws IOException, RelayError {
         if (buffer.fill(exchange.body())) {
             return buffer.toArray();
         }
         throw buffer.isTooLarge()
-                ? new Refusal(Refusal.Kind.TOO_LARGE,
+                ? new RelayError(RelayError.Kind.TOO_LARGE,
                         "The agent passes on bodies of at most 32 MiB: send it to a server")
                 : Buffer.noRoom();
     }

@@ -1,6 +1,6 @@
 package dev.roster.server.agent.relay;
 
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * The servers, and which of them answer. One is used as long as it works. Each is probed by a thread of its own, so that no request waits
  * for a server that is known to be away, and one that is back is used within a second. Thread-safe.
  */
-public final class Servers implements Troubled, AutoCloseable {
-    private static final Outgoing PROBE = Outgoing.get("/actuator/health/readers", "", Duration.ofSeconds(2));
+public final class Servers implements FailureSource, AutoCloseable {
+    private static final UpstreamRequest PROBE = UpstreamRequest.get("/actuator/health/readers", "",
+            Duration.ofSeconds(2));
     private static final Duration PAUSE_WHILE_UP = Duration.ofSeconds(2);
     private static final Duration PAUSE_WHILE_AWAY = Duration.ofMillis(500);
 
@@ -66,16 +67,16 @@ public final class Servers implements Troubled, AutoCloseable {
     }
 
     /**
-     * Asks one server after another, as long as that is safe. The reply is {@linkplain Reply#isUnavailable unavailable} if none does better.
+     * Asks one server after another, as long as that is safe. The reply is {@linkplain UpstreamResponse#isUnavailable unavailable} if none does better.
      *
-     * @throws Refusal if none has answered
+     * @throws RelayError if none has answered
      */
-    Reply send(Outgoing request) throws Refusal {
-        Reply unavailable = null;
+    UpstreamResponse send(UpstreamRequest request) throws RelayError {
+        UpstreamResponse unavailable = null;
         String failure = "";
         for (Upstream server : reachable()) {
             try {
-                Reply reply = server.send(request);
+                UpstreamResponse reply = server.send(request);
                 if (!reply.isUnavailable()) {
                     return reply;
                 }
@@ -90,14 +91,15 @@ public final class Servers implements Troubled, AutoCloseable {
                 if (Upstream.wasNotReached(e)) {
                     note(server, Upstream.reason(e));
                 } else if (!request.reads()) {
-                    throw new Refusal(Refusal.Kind.OUTCOME_UNKNOWN, "The agent has got no answer from " + failure);
+                    throw new RelayError(RelayError.Kind.OUTCOME_UNKNOWN,
+                            "The agent has got no answer from " + failure);
                 } else if (e instanceof HttpTimeoutException) {
                     break;
                 }
             }
         }
         if (unavailable == null) {
-            throw new Refusal(Refusal.Kind.NO_SERVER,
+            throw new RelayError(RelayError.Kind.NO_SERVER,
                     troubles().stream().findFirst().orElse("No server has answered: " + failure));
         }
         return unavailable;
@@ -125,7 +127,7 @@ public final class Servers implements Troubled, AutoCloseable {
         int unanswered = 0;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                try (Reply reply = server.send(PROBE)) {
+                try (UpstreamResponse reply = server.send(PROBE)) {
                     reply.body().transferTo(OutputStream.nullOutputStream());
                     unanswered = 0;
                     // Any other answer will do: the server may have its health on another port.

@@ -4,8 +4,8 @@ import dev.roster.api.watch.WatchProgress;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.Holder;
-import dev.roster.server.agent.relay.Followed.Remembered;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.relay.StreamSubscriptions.Remembered;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -73,10 +73,12 @@ final class Streams {
     }
 
     /** @param begun is told who answers, before the stream goes on for long */
-    void serve(Exchange exchange, Outgoing request, Holder holder, WatchRequest wanted, Consumer<Outcome> begun)
-            throws IOException, Refusal, InterruptedException {
-        Followed followed = new Followed(cache, holder, wanted, exchange.parameter("secrets").orElse(""));
-        try (Reply reply = servers.send(request.within(cache.has(holder) ? PATIENCE : null))) {
+    void serve(Exchange exchange, UpstreamRequest request, TokenIdentity holder, WatchRequest wanted,
+            Consumer<Outcome> begun)
+            throws IOException, RelayError, InterruptedException {
+        StreamSubscriptions followed = new StreamSubscriptions(cache, holder, wanted,
+                exchange.parameter("secrets").orElse(""));
+        try (UpstreamResponse reply = servers.send(request.within(cache.has(holder) ? PATIENCE : null))) {
             if (!reply.leavesItToTheCache() || followed.keptBytes() == 0) {
                 begun.accept(Outcome.PASSED);
                 if (reply.status() == 401) {
@@ -89,7 +91,7 @@ final class Streams {
                 }
                 return;
             }
-        } catch (Refusal away) {
+        } catch (RelayError away) {
             if (followed.keptBytes() == 0) {
                 throw away;
             }
@@ -100,8 +102,9 @@ final class Streams {
         awaitServer(exchange, Objects.requireNonNullElse(wanted.since(), 0L));
     }
 
-    private void pass(Exchange exchange, Outgoing request, Reply reply, Holder holder, WatchRequest wanted,
-            Followed followed)
+    private void pass(Exchange exchange, UpstreamRequest request, UpstreamResponse reply, TokenIdentity holder,
+            WatchRequest wanted,
+            StreamSubscriptions followed)
             throws IOException {
         Runnable detach = callers.attach(holder, request, reply);
         try (EventReader events = new EventReader(room, followed::begin, followed::apply)) {
@@ -131,10 +134,10 @@ final class Streams {
     }
 
     /** A stream that resumes has only changes. What they change may be missing in the cache, or have been shown under other rights. */
-    private void fetchSnapshot(Outgoing request, WatchRequest wanted, Followed followed) {
+    private void fetchSnapshot(UpstreamRequest request, WatchRequest wanted, StreamSubscriptions followed) {
         byte[] body = Wire.JSON
                 .writeValueAsBytes(new WatchRequest(wanted.services(), wanted.configs(), null, wanted.client()));
-        try (Reply reply = servers.send(request.withBody(body));
+        try (UpstreamResponse reply = servers.send(request.withBody(body));
                 EventReader events = new EventReader(room, followed::keep, _ -> {})) {
             byte[] piece = new byte[Buffer.PIECE_BYTES];
             while (reply.status() == 200 && events.awaitsSnapshot()) {
@@ -144,15 +147,16 @@ final class Streams {
                 }
                 events.read(piece, count);
             }
-        } catch (Refusal | IOException e) {
+        } catch (RelayError | IOException e) {
             log.debug("The cache has no snapshot for a stream that resumes", e);
         }
     }
 
-    private void beginStale(Exchange exchange, @Nullable Long since, Followed followed) throws IOException, Refusal {
+    private void beginStale(Exchange exchange, @Nullable Long since, StreamSubscriptions followed)
+            throws IOException, RelayError {
         try (Buffer held = new Buffer(room, MAX_SNAPSHOT_ROOM_BYTES)) {
             held.reserve(SNAPSHOT_COPIES * followed.keptBytes());
-            Remembered remembered = followed.remembered().orElseThrow(Refusal::lostAnswer);
+            Remembered remembered = followed.remembered().orElseThrow(RelayError::lostAnswer);
             exchange.markStale(remembered.age());
             exchange.setHeader("Content-Type", "text/event-stream;charset=UTF-8");
             // The Java client refuses a stream whose first event is a snapshot older than the revision that it names.

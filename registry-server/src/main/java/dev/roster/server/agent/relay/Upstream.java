@@ -45,12 +45,12 @@ final class Upstream {
     }
 
     /** Waits for the head of the answer. */
-    Reply send(Outgoing request) throws IOException {
+    UpstreamResponse send(UpstreamRequest request) throws IOException {
         Call call = new Call(http.sendAsync(request.to(address), BodyHandlers.ofInputStream()));
         calls.add(call);
         try {
             HttpResponse<InputStream> response = call.await();
-            return Reply.of(response.statusCode(), response.headers(), call);
+            return UpstreamResponse.of(response.statusCode(), response.headers(), call);
         } catch (IOException e) {
             call.close();
             throw e;

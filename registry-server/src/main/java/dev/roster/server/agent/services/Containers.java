@@ -1,6 +1,6 @@
 package dev.roster.server.agent.services;
 
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.argument.InvalidArgumentException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * Registers Docker's labelled containers. An event only says that it is time to list them again, so one that is missed, or comes twice,
  * does no harm. A thread of its own does so.
  */
-public final class Containers implements Troubled, AutoCloseable {
+public final class Containers implements FailureSource, AutoCloseable {
     /** For how long containers without a check are believed to run while the engine is away, as during its restart. */
     static final Duration BELIEVED = Duration.ofSeconds(30);
 

@@ -1,6 +1,6 @@
 package dev.roster.server.agent.services;
 
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.services.DefinitionReader.Found;
 import dev.roster.server.registry.InstanceKey;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * A folder of definitions, read again and again. A change counts when two looks in a row have seen it, so a file that is being written or
  * replaced is not taken for broken or gone. A broken file keeps the instances that it had before.
  */
-public final class DefinitionFolder implements Troubled {
+public final class DefinitionFolder implements FailureSource {
     /** How often {@link #look} is to be called. */
     public static final Duration LOOK_EVERY = Duration.ofMillis(500);
 

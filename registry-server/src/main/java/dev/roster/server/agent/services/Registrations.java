@@ -1,7 +1,7 @@
 package dev.roster.server.agent.services;
 
 import dev.roster.client.RosterClient;
-import dev.roster.server.agent.Troubled;
+import dev.roster.server.agent.FailureSource;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The instances that the agent keeps registered, from all sources. Closing it deregisters them. Thread-safe. */
-public final class Registrations implements Troubled, AutoCloseable {
+public final class Registrations implements FailureSource, AutoCloseable {
     /** Each has a thread, and one for each check. */
     private static final int MAX_INSTANCES = 1000;
 
@@ -38,7 +38,7 @@ public final class Registrations implements Troubled, AutoCloseable {
 
     // Guarded by this.
     private final List<List<Definition>> sources = new ArrayList<>();
-    private final Map<InstanceKey, Keeper> keepers = new HashMap<>();
+    private final Map<InstanceKey, InstanceReconciler> keepers = new HashMap<>();
     private final List<String> leftOut = new ArrayList<>();
     private boolean closed;
 
@@ -49,9 +49,10 @@ public final class Registrations implements Troubled, AutoCloseable {
         this.probe = new Probe(POLICY, resolver, nanos);
         this.nanos = nanos;
         this.threads = threads;
-        Gauge.builder("roster.agent.instances", () -> all().stream().filter(Keeper::isRegistered).count())
+        Gauge.builder("roster.agent.instances", () -> all().stream().filter(InstanceReconciler::isRegistered).count())
                 .description("Instances that the agent has registered").register(meters);
-        Gauge.builder("roster.agent.checks.critical", () -> all().stream().mapToLong(Keeper::criticalChecks).sum())
+        Gauge.builder("roster.agent.checks.critical",
+                () -> all().stream().mapToLong(InstanceReconciler::criticalChecks).sum())
                 .description("Local checks that are critical").register(meters);
     }
 
@@ -77,7 +78,8 @@ public final class Registrations implements Troubled, AutoCloseable {
             }
         });
         keepers.entrySet().removeIf(kept -> !kept.getValue().want(wanted.get(kept.getKey())));
-        wanted.forEach((key, one) -> keepers.computeIfAbsent(key, _ -> new Keeper(one, client, this::make, threads)));
+        wanted.forEach((key, one) -> keepers.computeIfAbsent(key,
+                _ -> new InstanceReconciler(one, client, this::make, threads)));
     }
 
     private Result make(LocalCheck check) throws InterruptedException {
@@ -87,7 +89,7 @@ public final class Registrations implements Troubled, AutoCloseable {
         };
     }
 
-    private synchronized List<Keeper> all() {
+    private synchronized List<InstanceReconciler> all() {
         return List.copyOf(keepers.values());
     }
 

@@ -3,18 +3,18 @@ package dev.roster.server.api.cluster;
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.Inventory;
 import dev.roster.api.cluster.RestoreResult;
-import dev.roster.server.cluster.BackupFile.UnusableBackupException;
-import dev.roster.server.cluster.Backups;
-import dev.roster.server.cluster.KeyCensus;
-import dev.roster.server.cluster.Restoration;
-import dev.roster.server.cluster.Restoration.RestoreOutcome;
+import dev.roster.server.backup.BackupFile.UnusableBackupException;
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.KeyCounts;
+import dev.roster.server.backup.Restoration;
+import dev.roster.server.backup.Restoration.RestoreOutcome;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletRequest;
@@ -112,7 +112,7 @@ final class BackupController {
         }
     }
 
-    private static Inventory inventory(KeyCensus census) {
+    private static Inventory inventory(KeyCounts census) {
         return new Inventory(census.services(), census.instances(), census.items(), census.users(), census.keys());
     }
 

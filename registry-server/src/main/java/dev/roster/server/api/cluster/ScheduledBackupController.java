@@ -3,15 +3,15 @@ package dev.roster.server.api.cluster;
 import dev.roster.api.cluster.BackupRun;
 import dev.roster.api.cluster.BackupStatus;
 import dev.roster.api.cluster.StoredBackup;
-import dev.roster.server.backup.BackupKeeper;
-import dev.roster.server.backup.BackupPlan;
-import dev.roster.server.backup.BackupReport;
-import dev.roster.server.backup.KeptBackup;
+import dev.roster.server.backup.schedule.BackupPlan;
+import dev.roster.server.backup.schedule.BackupReport;
+import dev.roster.server.backup.schedule.BackupScheduler;
+import dev.roster.server.backup.schedule.KeptBackup;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.RequiresRole;
 import java.time.Duration;
 import java.util.List;
@@ -27,9 +27,9 @@ import org.springframework.web.bind.annotation.RestController;
 final class ScheduledBackupController {
     private static final String PATH = "/api/v1/cluster/backups";
 
-    private final Optional<BackupKeeper> keeper;
+    private final Optional<BackupScheduler> keeper;
 
-    ScheduledBackupController(Optional<BackupKeeper> keeper) {
+    ScheduledBackupController(Optional<BackupScheduler> keeper) {
         this.keeper = keeper;
     }
 
@@ -46,12 +46,12 @@ final class ScheduledBackupController {
     @RequiresRole(Role.ADMIN)
     @Audited("cluster.request-backup")
     BackupStatus request() {
-        BackupKeeper known = keeper.orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
+        BackupScheduler known = keeper.orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
                 "This member has no place for backups. Set roster.backup.to, or download one from /api/v1/cluster/backup")));
         return status(known.plan(), known.request());
     }
 
-    private static BackupStatus status(BackupPlan plan, BackupKeeper.Status status) {
+    private static BackupStatus status(BackupPlan plan, BackupScheduler.Status status) {
         BackupReport report = status.report();
         BackupPlan.Schedule schedule = plan.schedule();
         BackupReport.Run run = report.lastRun();

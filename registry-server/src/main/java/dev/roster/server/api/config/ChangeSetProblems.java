@@ -9,9 +9,9 @@ import dev.roster.server.config.changeset.ChangeSetException.NotApprovedExceptio
 import dev.roster.server.config.changeset.ChangeSetException.OwnApprovalException;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.config.changeset.ChangeSets;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package dev.roster.server.api.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.gray.GrayClient;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -18,10 +18,10 @@ import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
-import dev.roster.server.config.format.DocumentFlaw;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
@@ -94,7 +94,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
      * @param place what goes in front of the name of the field, such as {@code changes[3].}
      */
     static ProblemReport invalidDocument(String place, InvalidDocumentException e) {
-        DocumentFlaw flaw = e.flaw();
+        DocumentError flaw = e.flaw();
         return ProblemReport
                 .of(ProblemKind.INVALID_DOCUMENT,
                         "Line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem())

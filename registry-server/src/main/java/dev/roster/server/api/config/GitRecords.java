@@ -9,13 +9,13 @@ import dev.roster.server.config.git.AppliedCommit;
 import dev.roster.server.config.git.Commit;
 import dev.roster.server.config.git.Fetch;
 import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.FileWarning;
 import dev.roster.server.config.git.GitLocation;
 import dev.roster.server.config.git.GitSource;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.GitSources.SourceStatus;
-import dev.roster.server.config.git.Remark;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -77,7 +77,7 @@ final class GitRecords {
         return new GitCommit(commit.id(), commit.author(), commit.subject());
     }
 
-    private static List<GitRemark> remarks(List<Remark> remarks) {
+    private static List<GitRemark> remarks(List<FileWarning> remarks) {
         return remarks.stream().map(one -> one.line() == 0
                 ? new GitRemark(one.file(), null, null, one.text())
                 : new GitRemark(one.file(), one.line(), one.column(), one.text())).toList();

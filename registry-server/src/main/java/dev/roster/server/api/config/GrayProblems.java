@@ -4,9 +4,9 @@ import dev.roster.server.config.gray.GrayException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseMismatchException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseNotFoundException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseStateException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 

@@ -1,19 +1,19 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.Problem.Violation;
+import dev.roster.server.config.transfer.ImportError;
 import dev.roster.server.config.transfer.ImportException;
 import dev.roster.server.config.transfer.ImportException.ImportBusyException;
 import dev.roster.server.config.transfer.ImportException.ImportConflictException;
 import dev.roster.server.config.transfer.ImportException.ImportNotFoundException;
 import dev.roster.server.config.transfer.ImportException.MalformedImportException;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
-import dev.roster.server.config.transfer.ImportFlaw;
 import dev.roster.server.config.transfer.ImportReport;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -49,7 +49,7 @@ final class ImportProblems implements ProblemMapping<ImportException> {
         ProblemReport report = ProblemReport.of(ProblemKind.INVALID_DOCUMENT,
                 e.report().count(Outcome.MALFORMED) + " entries cannot be imported; nothing was");
         for (ImportedItem item : first(e.report(), Outcome.MALFORMED)) {
-            ImportFlaw flaw = item.flaw();
+            ImportError flaw = item.flaw();
             if (flaw != null) {
                 report = report.withViolation(
                         new Violation(item.entry(), flaw.problem(), flaw.expected(), flaw.line(), flaw.column()));

@@ -5,7 +5,7 @@ import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.transfer.ImportFlaw;
+import dev.roster.server.config.transfer.ImportError;
 import dev.roster.server.config.transfer.ImportReport;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
@@ -56,7 +56,7 @@ final class ImportRecords {
             case IGNORED -> ConfigImportItem.Outcome.IGNORED;
         };
         DocumentFormat format = item.format();
-        ImportFlaw flaw = item.flaw();
+        ImportError flaw = item.flaw();
         return new ConfigImportItem(item.entry(), item.name(), outcome,
                 format == null ? null : ConfigRecords.format(format), item.encoding(), item.takenFor(), item.version(),
                 flaw == null ? null : flaw.problem(), flaw == null ? null : flaw.expected(),

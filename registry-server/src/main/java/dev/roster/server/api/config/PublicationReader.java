@@ -11,7 +11,7 @@ import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package dev.roster.server.api.config;
 
 import dev.roster.server.config.SecretForm;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /** The parameter {@code secrets}, by which callers say how they want to see secrets. */

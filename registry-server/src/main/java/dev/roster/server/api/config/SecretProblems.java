@@ -1,15 +1,15 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.Problem.Violation;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.DataKeyConflictException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
 /** What refusals that have to do with secrets look like to callers. None shows any part of a document. */
@@ -32,7 +32,7 @@ final class SecretProblems implements ProblemMapping<SecretException> {
     }
 
     private static ProblemReport misplaced(MisplacedSecretException e) {
-        DocumentFlaw flaw = e.flaw();
+        DocumentError flaw = e.flaw();
         return ProblemReport
                 .of(ProblemKind.INVALID_DOCUMENT,
                         "Item " + e.place() + ", line " + flaw.line() + ", column " + flaw.column() + ": "

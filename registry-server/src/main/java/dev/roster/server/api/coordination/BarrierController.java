@@ -17,6 +17,7 @@ import dev.roster.server.coordination.Barriers.BarrierView;
 import dev.roster.server.coordination.Barriers.EndedArrival;
 import dev.roster.server.coordination.ObjectName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -25,7 +26,6 @@ import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -109,7 +109,7 @@ final class BarrierController {
             throw ProblemException.invalidArgument("parties", null, "1 to " + Barriers.MAX_PARTIES);
         }
         BarrierStatus status = barriers.arrive(caller, key(namespace, name), new ArrivalId(arrival),
-                ClaimAnswers.session(request.session()), parties, WaitReader.read(wait));
+                ClaimResponses.session(request.session()), parties, WaitReader.read(wait));
         return answer(status.phase() == BarrierPhase.OPEN ? HttpStatus.OK : HttpStatus.ACCEPTED, status);
     }
 

@@ -8,6 +8,7 @@ import dev.roster.server.coordination.BarrierException.BarrierNotFoundException;
 import dev.roster.server.coordination.BarrierException.PartiesMismatchException;
 import dev.roster.server.coordination.BarrierException.TooManyBarriersException;
 import dev.roster.server.coordination.Barriers;
+import dev.roster.server.coordination.ClaimWaiters;
 import dev.roster.server.coordination.Claims;
 import dev.roster.server.coordination.CoordinationException;
 import dev.roster.server.coordination.CoordinationException.AlreadyHeldException;
@@ -29,10 +30,9 @@ import dev.roster.server.coordination.CoordinationException.TooManySessionsExcep
 import dev.roster.server.coordination.CoordinationException.TooManyWaitingException;
 import dev.roster.server.coordination.Counters;
 import dev.roster.server.coordination.Sessions;
-import dev.roster.server.coordination.WaitingRoom;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
 /** What refusals of coordination look like to callers. */
@@ -64,7 +64,7 @@ final class CoordinationProblems implements ProblemMapping<CoordinationException
                             + ", which is the most that there may be")
                     .withRetryAfter(e.retryAfter());
             case TooManyWaitingException e -> ProblemReport.of(ProblemKind.OVERLOADED,
-                    "As many requests wait as this member lets wait: " + WaitingRoom.MAX_WAITING)
+                    "As many requests wait as this member lets wait: " + ClaimWaiters.MAX_WAITING)
                     .withRetryAfter(e.retryAfter());
             case SemaphoreNotFoundException e -> ProblemReport.of(ProblemKind.SEMAPHORE_NOT_FOUND,
                     "Nobody has said how many permits " + e.target() + " has: say so by limit");

@@ -30,9 +30,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/elections")
 final class ElectionController {
-    private final ClaimAnswers answers;
+    private final ClaimResponses answers;
 
-    ElectionController(ClaimAnswers answers) {
+    ElectionController(ClaimResponses answers) {
         this.answers = answers;
     }
 
@@ -48,7 +48,7 @@ final class ElectionController {
     ResponseEntity<ClaimQueue> get(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @RequestParam(required = false) @Nullable String wait,
             @RequestHeader(name = "If-None-Match", required = false) @Nullable String seen, ReadOptions options) {
-        return answers.get(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), wait, seen, options);
+        return answers.get(caller, ClaimResponses.target(ClaimKind.ELECTION, namespace, name), wait, seen, options);
     }
 
     @PutMapping(path = "/{name}/claims/{claim}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -57,7 +57,7 @@ final class ElectionController {
     ResponseEntity<Claim> claim(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @PathVariable String claim, @RequestParam(required = false) @Nullable String wait,
             @RequestBody ClaimRequest request) {
-        return answers.claim(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), claim, request, wait);
+        return answers.claim(caller, ClaimResponses.target(ClaimKind.ELECTION, namespace, name), claim, request, wait);
     }
 
     @DeleteMapping("/{name}/claims/{claim}")
@@ -65,7 +65,8 @@ final class ElectionController {
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @PathVariable String claim, @RequestParam(required = false) @Nullable String reason) {
-        return answers.end(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), claim, new Reason(reason));
+        return answers.end(caller, ClaimResponses.target(ClaimKind.ELECTION, namespace, name), claim,
+                new Reason(reason));
     }
 
     @PutMapping(path = "/{name}/claims/{claim}/value", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -73,7 +74,7 @@ final class ElectionController {
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Claim> proclaim(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @PathVariable String claim, @RequestBody ValueRequest request) {
-        return answers.proclaim(caller, ClaimAnswers.target(ClaimKind.ELECTION, namespace, name), claim,
+        return answers.proclaim(caller, ClaimResponses.target(ClaimKind.ELECTION, namespace, name), claim,
                 request.value());
     }
 }

@@ -83,7 +83,7 @@ final class ListingController {
 
     /** Returns where a page begins, once this member shows its revision. */
     private Slice.@Nullable Position awaitPosition(PageQuery query, ReadOptions options) {
-        ClaimPage.Position from = ClaimAnswers.position(query.cursor());
+        ClaimPage.Position from = ClaimResponses.position(query.cursor());
         fence.await(options.linearizable(), Math.max(from == null ? 0 : from.revision(), options.minRevision()));
         return from == null ? null : new Slice.Position(from.revision(), from.after().value());
     }

@@ -29,9 +29,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/locks")
 final class LockController {
-    private final ClaimAnswers answers;
+    private final ClaimResponses answers;
 
-    LockController(ClaimAnswers answers) {
+    LockController(ClaimResponses answers) {
         this.answers = answers;
     }
 
@@ -47,7 +47,7 @@ final class LockController {
     ResponseEntity<ClaimQueue> get(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @RequestParam(required = false) @Nullable String wait,
             @RequestHeader(name = "If-None-Match", required = false) @Nullable String seen, ReadOptions options) {
-        return answers.get(caller, ClaimAnswers.target(ClaimKind.LOCK, namespace, name), wait, seen, options);
+        return answers.get(caller, ClaimResponses.target(ClaimKind.LOCK, namespace, name), wait, seen, options);
     }
 
     @PutMapping(path = "/{name}/claims/{claim}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -56,7 +56,7 @@ final class LockController {
     ResponseEntity<Claim> claim(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @PathVariable String claim, @RequestParam(required = false) @Nullable String wait,
             @RequestBody ClaimRequest request) {
-        return answers.claim(caller, ClaimAnswers.target(ClaimKind.LOCK, namespace, name), claim, request, wait);
+        return answers.claim(caller, ClaimResponses.target(ClaimKind.LOCK, namespace, name), claim, request, wait);
     }
 
     @DeleteMapping("/{name}/claims/{claim}")
@@ -64,6 +64,6 @@ final class LockController {
     @NotAudited(because = "programs do it all the time")
     ResponseEntity<Void> end(Caller caller, @PathVariable String namespace, @PathVariable String name,
             @PathVariable String claim, @RequestParam(required = false) @Nullable String reason) {
-        return answers.end(caller, ClaimAnswers.target(ClaimKind.LOCK, namespace, name), claim, new Reason(reason));
+        return answers.end(caller, ClaimResponses.target(ClaimKind.LOCK, namespace, name), claim, new Reason(reason));
     }
 }

@@ -1,6 +1,6 @@
 package dev.roster.server.api.coordination;
 
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -7,17 +7,17 @@ import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.coordination.LimitRequest;
 import dev.roster.api.coordination.PermitRequest;
 import dev.roster.server.api.wire.CoordinationRecords;
-import dev.roster.server.coordination.ClaimLine;
 import dev.roster.server.coordination.ClaimTarget;
 import dev.roster.server.coordination.ClaimTarget.ClaimKind;
 import dev.roster.server.coordination.ClaimTerms;
+import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.coordination.Semaphores;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -38,10 +38,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/semaphores")
 final class SemaphoreController {
-    private final ClaimAnswers answers;
+    private final ClaimResponses answers;
     private final Semaphores semaphores;
 
-    SemaphoreController(ClaimAnswers answers, Semaphores semaphores) {
+    SemaphoreController(ClaimResponses answers, Semaphores semaphores) {
         this.answers = answers;
         this.semaphores = semaphores;
     }
@@ -69,7 +69,7 @@ final class SemaphoreController {
             @RequestBody PermitRequest request) {
         Integer permits = request.permits();
         String value = request.value();
-        ClaimTerms terms = new ClaimTerms(ClaimAnswers.session(request.session()),
+        ClaimTerms terms = new ClaimTerms(ClaimResponses.session(request.session()),
                 !Boolean.FALSE.equals(request.queue()), permits == null ? 1 : permits, request.limit(),
                 value == null ? "" : value);
         return answers.claim(caller, target(namespace, name), claim, terms, wait);
@@ -92,7 +92,7 @@ final class SemaphoreController {
         if (limit == null) {
             throw ProblemException.invalidArgument("limit", null, "1 to " + ClaimTerms.MAX_PERMITS);
         }
-        ClaimLine line = semaphores.define(caller, target(namespace, name), limit);
+        OrderedClaims line = semaphores.define(caller, target(namespace, name), limit);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(line.revision()))
                 .body(CoordinationRecords.queue(line));
     }
@@ -106,6 +106,6 @@ final class SemaphoreController {
     }
 
     private static ClaimTarget target(String namespace, String name) {
-        return ClaimAnswers.target(ClaimKind.SEMAPHORE, namespace, name);
+        return ClaimResponses.target(ClaimKind.SEMAPHORE, namespace, name);
     }
 }

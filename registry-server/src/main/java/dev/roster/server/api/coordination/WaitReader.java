@@ -1,7 +1,7 @@
 package dev.roster.server.api.coordination;
 
-import dev.roster.server.coordination.WaitingRoom;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.coordination.ClaimWaiters;
+import dev.roster.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class WaitReader {
         }
         try {
             Duration wait = Duration.parse(text);
-            if (!wait.isNegative() && wait.compareTo(WaitingRoom.MAX_WAIT) <= 0) {
+            if (!wait.isNegative() && wait.compareTo(ClaimWaiters.MAX_WAIT) <= 0) {
                 return wait;
             }
         } catch (DateTimeParseException e) {
@@ -29,6 +29,6 @@ final class WaitReader {
 
     private static ProblemException refused(String text) {
         return ProblemException.invalidArgument("wait", text,
-                "PT0S to " + WaitingRoom.MAX_WAIT + ", as an ISO 8601 duration");
+                "PT0S to " + ClaimWaiters.MAX_WAIT + ", as an ISO 8601 duration");
     }
 }

@@ -7,31 +7,31 @@ import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
-import dev.roster.server.api.wire.AnswerBudget;
+import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.api.wire.KeyRecords;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.heavy.HeavyWork;
 import dev.roster.server.kv.KeyBrowser;
 import dev.roster.server.kv.KeyBrowser.History;
 import dev.roster.server.kv.KeyPage;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.kv.entries.Entries;
-import dev.roster.server.kv.entries.Entry;
-import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.kv.consul.Entries;
+import dev.roster.server.kv.consul.Entry;
+import dev.roster.server.kv.etcd2.NodeTree;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Revision;
-import dev.roster.server.web.AnswersWith;
-import dev.roster.server.web.CallerQuota;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RespondsWith;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -55,8 +55,8 @@ final class KeyReadController {
     private final NodeTree nodes;
     private final Entries entries;
     private final ReadFence fence;
-    private final AnswerBudget budget;
-    private final HeavyWork work;
+    private final ResponseBudget budget;
+    private final FairCpuExecutor work;
 
     /** Whose keys are shown, and how much of each value. */
     @FromQuery
@@ -65,8 +65,8 @@ final class KeyReadController {
     @FromQuery
     record GetQuery(@Nullable String key, @Nullable String raw, @Nullable String revision) {}
 
-    KeyReadController(KeyBrowser browser, NodeTree nodes, Entries entries, ReadFence fence, AnswerBudget budget,
-            HeavyWork work) {
+    KeyReadController(KeyBrowser browser, NodeTree nodes, Entries entries, ReadFence fence, ResponseBudget budget,
+            FairCpuExecutor work) {
         this.browser = browser;
         this.nodes = nodes;
         this.entries = entries;
@@ -78,7 +78,7 @@ final class KeyReadController {
     /** A raw value is never called text: a browser must not make a page of what somebody has stored. */
     @GetMapping("/keys/{*path}")
     @RequiresRole(Role.READER)
-    @AnswersWith(KeyEntry.class)
+    @RespondsWith(KeyEntry.class)
     ResponseEntity<Object> get(Caller caller, @PathVariable String namespace, @PathVariable String path, GetQuery query,
             Shown shown, ReadOptions options, HttpServletResponse response) {
         Tree tree = KeyParameters.tree(namespace, shown.tree());

@@ -3,9 +3,12 @@ package dev.roster.server.api.kv;
 import dev.roster.api.kv.KeyTransactionRequest;
 import dev.roster.api.kv.KeyTransactionResult;
 import dev.roster.api.kv.KeyTransactionResult.KeyOperationResult;
-import dev.roster.server.api.wire.AnswerBudget;
 import dev.roster.server.api.wire.KeyRecords;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.kv.Keys;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -15,9 +18,6 @@ import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.OperationResult.KeysFound;
 import dev.roster.server.store.Txn;
 import dev.roster.server.web.Audited;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
@@ -33,9 +33,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class KeyTransactionController {
     private final Keys keys;
-    private final AnswerBudget budget;
+    private final ResponseBudget budget;
 
-    KeyTransactionController(Keys keys, AnswerBudget budget) {
+    KeyTransactionController(Keys keys, ResponseBudget budget) {
         this.keys = keys;
         this.budget = budget;
     }

@@ -12,13 +12,13 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.overview.Situation;
-import dev.roster.server.overview.Situations;
+import dev.roster.server.overview.NamespaceSummaries;
+import dev.roster.server.overview.NamespaceSummary;
 import dev.roster.server.registry.ServiceHealth;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Followers;
+import dev.roster.server.subscriber.SubscriberCounts;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -39,12 +39,13 @@ final class OverviewController {
     /** Most entries of each list: as many as there can be open change sets. */
     private static final int MAX_LIMIT = 200;
 
-    private final Situations situations;
-    private final Followers followers;
+    private final NamespaceSummaries situations;
+    private final SubscriberCounts followers;
     private final GrayReleases grayReleases;
     private final ReadFence fence;
 
-    OverviewController(Situations situations, Followers followers, GrayReleases grayReleases, ReadFence fence) {
+    OverviewController(NamespaceSummaries situations, SubscriberCounts followers, GrayReleases grayReleases,
+            ReadFence fence) {
         this.situations = situations;
         this.followers = followers;
         this.grayReleases = grayReleases;
@@ -60,8 +61,8 @@ final class OverviewController {
         InvalidArgumentException.checkRange("limit", limit, 0, MAX_LIMIT);
         NamespaceName where = new NamespaceName(namespace);
         long revision = fence.await(options.linearizable(), options.minRevision());
-        Situation all = situations.of(caller, where);
-        Situation shown = owner == null ? all : all.of(owner);
+        NamespaceSummary all = situations.of(caller, where);
+        NamespaceSummary shown = owner == null ? all : all.of(owner);
         List<ServiceHealth> services = shown.servicesInNeed();
         Map<ServiceName, Integer> streams = followers
                 .count(caller, where, first(services, limit, one -> one.key().name())).streams();
@@ -78,7 +79,7 @@ final class OverviewController {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
-    private static OverviewCounts counts(Situation shown) {
+    private static OverviewCounts counts(NamespaceSummary shown) {
         return new OverviewCounts(shown.services().size(), shown.servicesInNeed().size(),
                 shown.services().stream().mapToInt(ServiceHealth::instances).sum(),
                 shown.services().stream().mapToInt(ServiceHealth::healthy).sum(), shown.items().size(),

@@ -1,12 +1,12 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.security.Caller;
-import dev.roster.server.subscriber.Audience;
-import dev.roster.server.subscriber.Audience.Attendance;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.subscriber.ClusterSubscribers;
+import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -27,12 +27,12 @@ final class Drains {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final Audience audience;
+    private final ClusterSubscribers audience;
     private final Semaphore places = new Semaphore(MAX_WAITING);
     private final Counter acknowledged;
     private final Counter overdue;
 
-    Drains(Audience audience, MeterRegistry meters) {
+    Drains(ClusterSubscribers audience, MeterRegistry meters) {
         this.audience = audience;
         this.acknowledged = counter(meters, "acknowledged");
         this.overdue = counter(meters, "deadline");
@@ -51,14 +51,14 @@ final class Drains {
      * @param change makes the change, and returns the revision that shows it
      * @throws ProblemException if too many wait already; nothing is changed then
      */
-    Attendance drain(Caller caller, InstanceKey instance, Supplier<Long> change, Duration patience) {
+    AckStatus drain(Caller caller, InstanceKey instance, Supplier<Long> change, Duration patience) {
         if (!places.tryAcquire()) {
             throw new ProblemException(ProblemReport
                     .of(ProblemKind.OVERLOADED, "As many drains wait as this member lets wait: " + MAX_WAITING)
                     .withRetryAfter(RETRY_AFTER));
         }
         try {
-            Attendance late = audience.await(caller, instance.service(), change.get(), patience, MAX_PENDING);
+            AckStatus late = audience.await(caller, instance.service(), change.get(), patience, MAX_PENDING);
             (late.isNobody() ? acknowledged : overdue).increment();
             return late;
         } finally {

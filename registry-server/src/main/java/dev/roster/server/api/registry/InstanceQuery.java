@@ -1,5 +1,6 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.Discovery.Selection;
 import dev.roster.server.registry.InstanceFilter;
 import dev.roster.server.registry.InstanceFilter.Equal;
@@ -8,7 +9,6 @@ import dev.roster.server.registry.InstanceFilter.Tagged;
 import dev.roster.server.registry.InstanceOrder;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.web.FromQuery;
-import dev.roster.server.web.ProblemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.roster.server.api.registry;
 
 import dev.roster.api.registry.LoadBalancingTable;
-import dev.roster.server.api.registry.PreparedAnswers.Fresh;
+import dev.roster.server.api.registry.PreparedResponses.Fresh;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
@@ -10,9 +10,9 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.AnswersWith;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RespondsWith;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +27,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class LoadBalancingController {
     private final LoadBalancing balancing;
-    private final PolledAnswers answers;
+    private final PolledResponses answers;
     private final ReadFence fence;
 
-    LoadBalancingController(LoadBalancing balancing, PolledAnswers answers, ReadFence fence) {
+    LoadBalancingController(LoadBalancing balancing, PolledResponses answers, ReadFence fence) {
         this.balancing = balancing;
         this.answers = answers;
         this.fence = fence;
@@ -41,7 +41,7 @@ final class LoadBalancingController {
 
     @GetMapping(path = "/api/v1/namespaces/{namespace}/services/{service}/load-balancing", produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
-    @AnswersWith(LoadBalancingTable.class)
+    @RespondsWith(LoadBalancingTable.class)
     ResponseEntity<byte[]> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @RequestParam(name = "zone", required = false) @Nullable String zone,
             @RequestParam(name = "wait", required = false) @Nullable String wait, ReadOptions options,

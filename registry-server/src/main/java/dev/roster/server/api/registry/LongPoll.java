@@ -4,13 +4,13 @@ import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.ChangeListener;
 import dev.roster.server.feed.ChangeFeed.Subscription;
-import dev.roster.server.feed.Interest;
+import dev.roster.server.feed.WatchSelection;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -79,7 +79,7 @@ final class LongPoll implements SmartLifecycle {
                     .withRetryAfter(RETRY_AFTER));
         }
         CountDownLatch changed = new CountDownLatch(1);
-        try (Subscription _ = feed.follow(caller, new Interest(List.of(service), List.of()), after,
+        try (Subscription _ = feed.follow(caller, new WatchSelection(List.of(service), List.of()), after,
                 new Signal(changed))) {
             waits.add(changed);
             // Looked at after it was added: then either this sees the stop, or the stop sees the wait.

@@ -3,11 +3,12 @@ package dev.roster.server.api.registry;
 import dev.roster.api.Page;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceInstances;
-import dev.roster.server.api.registry.PreparedAnswers.Fresh;
+import dev.roster.server.api.registry.PreparedResponses.Fresh;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.Discovery.InstancePage;
 import dev.roster.server.registry.Discovery.SelectedService;
@@ -17,12 +18,11 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.AnswersWith;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RespondsWith;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -41,9 +41,9 @@ import org.springframework.web.bind.annotation.RestController;
 final class LookupController {
     private final Discovery discovery;
     private final ReadFence fence;
-    private final PolledAnswers answers;
+    private final PolledResponses answers;
 
-    LookupController(Discovery discovery, ReadFence fence, PolledAnswers answers) {
+    LookupController(Discovery discovery, ReadFence fence, PolledResponses answers) {
         this.discovery = discovery;
         this.fence = fence;
         this.answers = answers;
@@ -51,7 +51,7 @@ final class LookupController {
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
-    @AnswersWith(ServiceInstances.class)
+    @RespondsWith(ServiceInstances.class)
     ResponseEntity<byte[]> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             InstanceQuery selection,
             @RequestParam(name = "wait", required = false) @Nullable String wait, ReadOptions options,

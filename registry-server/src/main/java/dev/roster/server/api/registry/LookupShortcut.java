@@ -32,41 +32,41 @@ final class LookupShortcut implements Shortcut {
 
     private static final byte[] NOTHING = new byte[0];
 
-    private final PreparedAnswers answers;
+    private final PreparedResponses answers;
     private final ExpiryNotice expiry;
     private final ReadFence fence;
     /** What requests ask, when the end of leases is not held back. */
-    private final KnownRequests<Question> known = new KnownRequests<>();
+    private final KnownRequests<LookupQuery> known = new KnownRequests<>();
 
-    LookupShortcut(PreparedAnswers answers, ExpiryNotice expiry, ReadFence fence) {
+    LookupShortcut(PreparedResponses answers, ExpiryNotice expiry, ReadFence fence) {
         this.fence = fence;
         this.answers = answers;
         this.expiry = expiry;
     }
 
     /** Remembers what a request means that was answered with a prepared answer. */
-    void remember(HttpServletRequest request, Question question) {
+    void remember(HttpServletRequest request, LookupQuery question) {
         known.remember(request, question.held(false));
     }
 
     @Override
     public @Nullable Match match(QuickRequest request) {
-        Known<Question> meant = known.find(request);
+        Known<LookupQuery> meant = known.find(request);
         return meant == null ? null : new Match(meant, caller -> find(caller, meant, request));
     }
 
-    private @Nullable QuickAnswer find(Caller caller, Known<Question> meant, QuickRequest request) {
+    private @Nullable QuickAnswer find(Caller caller, Known<LookupQuery> meant, QuickRequest request) {
         fence.await(meant.linearizable(), 0);
-        PreparedAnswer answer = answers.find(caller, meant.meaning().held(expiry.isHeldBack()));
+        PreparedResponse answer = answers.find(caller, meant.meaning().held(expiry.isHeldBack()));
         String seen = request.header(HttpHeaders.IF_NONE_MATCH);
-        boolean isKnown = answer != null && AnswerForm.isKnown(answer, seen);
+        boolean isKnown = answer != null && ResponseFormat.isKnown(answer, seen);
         // There are more ways to name a tag than one.
         return answer == null || (seen != null && !isKnown)
                 ? null
                 : answer(meant.pattern(), answer, isKnown, request.header(HttpHeaders.ACCEPT_ENCODING));
     }
 
-    private static QuickAnswer answer(String pattern, PreparedAnswer answer, boolean isKnown,
+    private static QuickAnswer answer(String pattern, PreparedResponse answer, boolean isKnown,
             @Nullable String acceptEncoding) {
         Header revision = new Header(RevisionHeader.NAME, Long.toString(answer.trueAt()));
         Header tag = new Header(HttpHeaders.ETAG, answer.tag());
@@ -74,7 +74,7 @@ final class LookupShortcut implements Shortcut {
             return new QuickAnswer(pattern, HttpServletResponse.SC_NOT_MODIFIED, List.of(revision, VARY, tag, JSON),
                     NOTHING);
         }
-        return AnswerForm.isCompressed(answer, acceptEncoding)
+        return ResponseFormat.isCompressed(answer, acceptEncoding)
                 ? new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, VARY, tag, JSON, GZIP),
                         answer.gzip())
                 : new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, VARY, tag, JSON),

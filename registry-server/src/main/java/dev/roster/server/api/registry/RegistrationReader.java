@@ -2,11 +2,11 @@ package dev.roster.server.api.registry;
 
 import dev.roster.api.registry.CheckRegistration;
 import dev.roster.api.registry.InstanceRegistration;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.Traits;
-import dev.roster.server.web.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.RegistryException.CheckNotFoundException;
@@ -10,9 +13,6 @@ import dev.roster.server.registry.RegistryException.ServiceFullException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
 import dev.roster.server.registry.ServiceCatalog;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
 import org.springframework.stereotype.Component;
 
 /** What refusals of the registry look like to callers. */

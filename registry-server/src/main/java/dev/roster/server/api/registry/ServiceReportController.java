@@ -6,20 +6,20 @@ import dev.roster.server.api.wire.HealthRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.registry.Concern;
-import dev.roster.server.registry.Concern.Need;
-import dev.roster.server.registry.HealthQuestion;
-import dev.roster.server.registry.HealthQuestion.Position;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.registry.HealthIssue;
+import dev.roster.server.registry.HealthIssue.Need;
+import dev.roster.server.registry.HealthQuery;
+import dev.roster.server.registry.HealthQuery.Position;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HealthSurvey.Listing;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Followers;
+import dev.roster.server.subscriber.SubscriberCounts;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -38,10 +38,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class ServiceReportController {
     private final HealthSurvey survey;
-    private final Followers followers;
+    private final SubscriberCounts followers;
     private final ReadFence fence;
 
-    ServiceReportController(HealthSurvey survey, Followers followers, ReadFence fence) {
+    ServiceReportController(HealthSurvey survey, SubscriberCounts followers, ReadFence fence) {
         this.survey = survey;
         this.followers = followers;
         this.fence = fence;
@@ -50,8 +50,8 @@ final class ServiceReportController {
     @FromQuery
     record Wanted(@Nullable String contains, @Nullable String need, @Nullable String owner, @Nullable String sort) {
 
-        HealthQuestion question(List<String> names) {
-            return new HealthQuestion(contains == null ? "" : contains, need == null ? null : need(need), owner,
+        HealthQuery question(List<String> names) {
+            return new HealthQuery(contains == null ? "" : contains, need == null ? null : need(need), owner,
                     isByName(), names.stream().map(ServiceName::new).collect(Collectors.toSet()));
         }
 
@@ -80,11 +80,11 @@ final class ServiceReportController {
     ResponseEntity<ServiceReport> report(Caller caller, @PathVariable String namespace, Wanted wanted, PageQuery query,
             @RequestParam(name = "service", required = false) @Nullable List<String> names, ReadOptions options) {
         NamespaceName where = new NamespaceName(namespace);
-        HealthQuestion question = wanted.question(names == null ? List.of() : names);
+        HealthQuery question = wanted.question(names == null ? List.of() : names);
         Position after = position(query.cursor());
         fence.await(options.linearizable(), options.minRevision());
         Listing found = survey.list(caller, where, question, query.limit(), after);
-        Followers.Counts streams = followers.count(caller, where,
+        SubscriberCounts.Counts streams = followers.count(caller, where,
                 found.services().stream().map(service -> service.key().name()).toList());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(new ServiceReport(where.value(), found.revision(), found.total(), found.before(),
@@ -100,12 +100,12 @@ final class ServiceReportController {
                         streams.unheard().stream().sorted().toList(), next(found, question)));
     }
 
-    private static @Nullable String next(Listing found, HealthQuestion question) {
+    private static @Nullable String next(Listing found, HealthQuery question) {
         if (!found.more()) {
             return null;
         }
         Position last = question.position(found.services().getLast());
-        Concern.Kind kind = last.kind();
+        HealthIssue.Kind kind = last.kind();
         return new Cursor(found.revision(), (kind == null ? "" : kind.name()) + ' ' + last.name()).encode();
     }
 
@@ -117,7 +117,7 @@ final class ServiceReportController {
         try {
             int space = cursor.after().indexOf(' ');
             String kind = space < 0 ? "none" : cursor.after().substring(0, space);
-            return new Position(kind.isEmpty() ? null : Concern.Kind.valueOf(kind),
+            return new Position(kind.isEmpty() ? null : HealthIssue.Kind.valueOf(kind),
                     new ServiceName(cursor.after().substring(space + 1)));
         } catch (InvalidArgumentException | IllegalArgumentException e) {
             throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");

@@ -5,6 +5,7 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.StatusRequest;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.InstanceAction;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
@@ -18,9 +19,8 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Audience.Attendance;
+import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
 import dev.roster.server.web.Audited;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.time.Duration;
@@ -95,7 +95,7 @@ final class StateController {
             caller.require(Role.EDITOR, key.service().place());
         }
         AtomicReference<RegisteredInstance> drained = new AtomicReference<>();
-        Attendance late = drains.drain(caller, key, () -> {
+        AckStatus late = drains.drain(caller, key, () -> {
             RegisteredInstance instance = byOperator
                     ? overrule(caller, key, reason == null ? "" : reason)
                     : states.say(caller, key, InstanceStatus.DRAINING);

@@ -3,12 +3,12 @@ package dev.roster.server.api.registry;
 import dev.roster.api.registry.ServiceSubscribers;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Audience;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.subscriber.ClusterSubscribers;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +23,10 @@ import org.springframework.web.bind.annotation.RestController;
 final class SubscriberController {
     private static final int DEFAULT_LIMIT = 100;
 
-    private final Audience audience;
+    private final ClusterSubscribers audience;
     private final ReadFence fence;
 
-    SubscriberController(Audience audience, ReadFence fence) {
+    SubscriberController(ClusterSubscribers audience, ReadFence fence) {
         this.audience = audience;
         this.fence = fence;
     }
@@ -45,7 +45,7 @@ final class SubscriberController {
     private static int number(String text) {
         try {
             int number = Integer.parseInt(text);
-            if (number >= 1 && number <= Audience.MAX_SUBSCRIBERS) {
+            if (number >= 1 && number <= ClusterSubscribers.MAX_SUBSCRIBERS) {
                 return number;
             }
         } catch (NumberFormatException e) {
@@ -55,6 +55,7 @@ final class SubscriberController {
     }
 
     private static ProblemException refused(String text) {
-        return ProblemException.invalidArgument("limit", text, "an integer from 1 to " + Audience.MAX_SUBSCRIBERS);
+        return ProblemException.invalidArgument("limit", text,
+                "an integer from 1 to " + ClusterSubscribers.MAX_SUBSCRIBERS);
     }
 }

@@ -5,22 +5,22 @@ import dev.roster.api.registry.ServiceSubscribers;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.subscriber.Audience.Attendance;
-import dev.roster.server.subscriber.Audience.Subscriber;
+import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
+import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import dev.roster.server.subscriber.SubscriberName;
 
 /** Who follows a service, as records of the API. */
 final class SubscriberRecords {
     private SubscriberRecords() {}
 
-    static ServiceSubscribers of(ServiceKey service, long revision, Attendance all) {
+    static ServiceSubscribers of(ServiceKey service, long revision, AckStatus all) {
         return new ServiceSubscribers(service.namespace().value(), service.name().value(), revision,
                 all.acknowledging(), all.silent(),
                 all.subscribers().stream().map(SubscriberRecords::subscriber).toList(),
                 all.unheard().stream().sorted().toList());
     }
 
-    static DrainResult drained(RegisteredInstance instance, Attendance late) {
+    static DrainResult drained(RegisteredInstance instance, AckStatus late) {
         return new DrainResult(instance.revision(),
                 late.isNobody() ? DrainResult.Outcome.ACKNOWLEDGED : DrainResult.Outcome.DEADLINE,
                 RegistryRecords.instance(instance), late.acknowledging(), late.silent(), late.found(),

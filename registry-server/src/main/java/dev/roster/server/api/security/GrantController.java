@@ -6,19 +6,19 @@ import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Grants.Allowed;
 import dev.roster.server.security.Grants.Granted;
-import dev.roster.server.security.Holder;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -70,7 +70,7 @@ final class GrantController {
     HolderGrants get(Caller caller, @PathVariable String namespace, @PathVariable String holder, ReadOptions options,
             HttpServletResponse response) {
         NamespaceName where = new NamespaceName(namespace);
-        Holder who = Holder.parse(holder);
+        Grantee who = Grantee.parse(holder);
         RevisionHeader.set(response, fence.await(options.linearizable(), options.minRevision()));
         return grants.get(caller, where, who).map(WireGrants::record)
                 .orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.HOLDER_NOT_FOUND,
@@ -88,7 +88,7 @@ final class GrantController {
                     "at least one; DELETE takes away what there is");
         }
         NamespaceName where = new NamespaceName(namespace);
-        Granted changed = grants.put(caller, where, Holder.parse(holder), wanted, request.revision());
+        Granted changed = grants.put(caller, where, Grantee.parse(holder), wanted, request.revision());
         RevisionHeader.set(response, changed.revision());
         return WireGrants.record(changed);
     }
@@ -100,7 +100,7 @@ final class GrantController {
     void delete(Caller caller, @PathVariable String namespace, @PathVariable String holder,
             @RequestParam(name = "revision", required = false) @Nullable Long revision, HttpServletResponse response) {
         RevisionHeader.set(response, grants
-                .put(caller, new NamespaceName(namespace), Holder.parse(holder), List.of(), revision).revision());
+                .put(caller, new NamespaceName(namespace), Grantee.parse(holder), List.of(), revision).revision());
     }
 
     @GetMapping("/access")
@@ -110,12 +110,12 @@ final class GrantController {
             @RequestParam(name = "name", required = false) @Nullable String name, ReadOptions options) {
         NamespaceName where = new NamespaceName(namespace);
         Role needed = choice("role", Role.class, role);
-        Place.Kind things = kind == null ? null : choice("kind", Place.Kind.class, kind);
+        AccessScope.Kind things = kind == null ? null : choice("kind", AccessScope.Kind.class, kind);
         if (name != null && things == null) {
             throw ProblemException.invalidArgument("name", name, "none without a kind");
         }
         fence.await(options.linearizable(), options.minRevision());
-        List<Allowed> found = grants.whoMay(caller, needed, where, new Place(where, things, name), MAX_REPORTED);
+        List<Allowed> found = grants.whoMay(caller, needed, where, new AccessScope(where, things, name), MAX_REPORTED);
         return new AccessReport(namespace, WireSecurity.role(needed), WireGrants.kind(things), name,
                 found.stream().limit(MAX_REPORTED)
                         .map(one -> new AccessReport.Holder(one.holder().toString(), one.by())).toList(),

@@ -4,9 +4,9 @@ import dev.roster.api.Page;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Grants.Granted;
-import dev.roster.server.security.Holder;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.web.PageQuery;
@@ -33,7 +33,7 @@ final class HolderController {
     @RequiresRole(Role.ADMIN)
     Page<HolderGrants> list(Caller caller, @PathVariable String holder, PageQuery query, ReadOptions options,
             HttpServletResponse response) {
-        Holder who = Holder.parse(holder);
+        Grantee who = Grantee.parse(holder);
         fence.await(options.linearizable(), options.minRevision());
         Slice<Granted> slice = grants.listOf(caller, who, query.limit(), WireSecurity.position(query));
         RevisionHeader.set(response, slice.revision());

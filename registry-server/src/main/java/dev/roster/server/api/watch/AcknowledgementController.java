@@ -1,14 +1,14 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.api.watch.AcknowledgementRequest;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.subscriber.Audience;
+import dev.roster.server.subscriber.ClusterSubscribers;
 import dev.roster.server.subscriber.WatchId;
 import dev.roster.server.web.NotAudited;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import dev.roster.server.web.RequiresRole;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -20,9 +20,9 @@ import org.springframework.web.bind.annotation.RestController;
 /** What readers of streams have taken in. Any member takes it, whichever serves the stream. */
 @RestController
 final class AcknowledgementController {
-    private final Audience audience;
+    private final ClusterSubscribers audience;
 
-    AcknowledgementController(Audience audience) {
+    AcknowledgementController(ClusterSubscribers audience) {
         this.audience = audience;
     }
 

@@ -1,12 +1,12 @@
 package dev.roster.server.api.watch;
 
-import dev.roster.server.api.wire.AnswerBudget;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.ChangeListener;
 import dev.roster.server.feed.ChangeFeed.Subscription;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.store.StoreException;
-import dev.roster.server.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,7 @@ final class PacedSubscription implements Subscription {
     private static final Logger log = LoggerFactory.getLogger(PacedSubscription.class);
 
     private final WatchStream stream;
-    private final AnswerBudget budget;
+    private final ResponseBudget budget;
     private final Source source;
     private volatile Leg leg = new Leg();
     private volatile boolean closed;
@@ -30,14 +30,14 @@ final class PacedSubscription implements Subscription {
         Subscription follow(long after, ChangeListener listener);
     }
 
-    private PacedSubscription(WatchStream stream, AnswerBudget budget, Source source) {
+    private PacedSubscription(WatchStream stream, ResponseBudget budget, Source source) {
         this.stream = stream;
         this.budget = budget;
         this.source = source;
     }
 
     /** Begins after a revision, or throws what the source does. */
-    static Subscription begin(WatchStream stream, AnswerBudget budget, Source source, long after) {
+    static Subscription begin(WatchStream stream, ResponseBudget budget, Source source, long after) {
         PacedSubscription paced = new PacedSubscription(stream, budget, source);
         paced.leg.begin(after);
         return paced;

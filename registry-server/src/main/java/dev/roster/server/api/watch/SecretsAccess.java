@@ -4,9 +4,9 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.feed.Interest;
+import dev.roster.server.feed.WatchSelection;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
-import dev.roster.server.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ record SecretsAccess(Caller caller, @Nullable SecretForm wanted) {
     }
 
     /** Refuses a reader who asks for plain and may not read the secrets of everything that is to be followed. */
-    void check(Interest interest) {
+    void check(WatchSelection interest) {
         if (wanted == SecretForm.PLAIN) {
             interest.items().forEach(item -> caller.requireSecrets(item.namespace()));
         }

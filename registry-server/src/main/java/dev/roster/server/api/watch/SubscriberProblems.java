@@ -1,9 +1,9 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.subscriber.Subscribers.TooManyFollowedException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 

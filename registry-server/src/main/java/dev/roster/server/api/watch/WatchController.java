@@ -1,24 +1,24 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.api.watch.WatchRequest;
-import dev.roster.server.api.wire.AnswerBudget;
+import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.admission.NamespaceLoad;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
-import dev.roster.server.feed.Interest;
-import dev.roster.server.feed.KeyInterest;
+import dev.roster.server.feed.KeySelection;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.feed.WatchSelection;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.SubscriberName;
 import dev.roster.server.subscriber.Subscribers;
-import dev.roster.server.web.CallerQuota;
-import dev.roster.server.web.ConcurrencyLimits;
-import dev.roster.server.web.NamespaceLoad;
 import dev.roster.server.web.NotAudited;
-import dev.roster.server.web.ProblemException;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -57,11 +57,11 @@ final class WatchController {
     private final Subscribers subscribers;
     private final Reauthorization reauthorization;
     private final NamespaceLoad load;
-    private final AnswerBudget budget;
+    private final ResponseBudget budget;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
             Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits concurrency,
-            AnswerBudget budget) {
+            ResponseBudget budget) {
         this.budget = budget;
         this.load = concurrency.namespaceStreams();
         this.feed = feed;
@@ -80,14 +80,15 @@ final class WatchController {
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) throws IOException {
         SecretsAccess access = SecretsAccess.of(caller, secrets);
-        Interest interest = WatchRequestReader.interest(body, caller.address());
+        WatchSelection interest = WatchRequestReader.interest(body, caller.address());
         access.check(interest);
         Long since = WatchRequestReader.since(body);
         SubscriberName name = WatchRequestReader.subscriber(body);
         long revision = fence.await(options.linearizable(),
                 Math.max(since == null ? 0 : since, options.minRevision()));
         Runnable taken = load.take(Stream.of(interest.services().stream().map(ServiceKey::namespace),
-                interest.items().stream().map(ItemKey::namespace), interest.keys().stream().map(KeyInterest::namespace))
+                interest.items().stream().map(ItemKey::namespace),
+                interest.keys().stream().map(KeySelection::namespace))
                 .flatMap(Function.identity()).toList());
         WatchStream stream = open(caller, access, taken);
         boolean begun = false;
@@ -122,7 +123,7 @@ final class WatchController {
     }
 
     /** Lets events come, and returns the revision at which they begin. */
-    private long begin(WatchStream stream, SecretsAccess access, Interest interest, @Nullable Long since,
+    private long begin(WatchStream stream, SecretsAccess access, WatchSelection interest, @Nullable Long since,
             long revision) {
         Caller caller = access.caller();
         if (since != null) {
@@ -142,7 +143,7 @@ final class WatchController {
         return snapshot.revision();
     }
 
-    private void follow(WatchStream stream, Caller caller, Interest interest, long since) {
+    private void follow(WatchStream stream, Caller caller, WatchSelection interest, long since) {
         PacedSubscription.Source source = (after, listener) -> feed.follow(caller, interest, after, listener);
         stream.follow(interest.keys().isEmpty()
                 ? source.follow(since, stream)

@@ -13,13 +13,13 @@ import dev.roster.server.config.ItemStatus;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
-import dev.roster.server.feed.Interest;
-import dev.roster.server.feed.KeyInterest;
+import dev.roster.server.feed.KeySelection;
+import dev.roster.server.feed.WatchSelection;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.subscriber.SubscriberName;
-import dev.roster.server.web.ProblemException;
 import java.lang.annotation.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +39,8 @@ final class WatchRequestReader {
      *
      * @param address where the request comes from
      */
-    static Interest interest(WatchRequest sent, String address) {
-        return new Interest(
+    static WatchSelection interest(WatchRequest sent, String address) {
+        return new WatchSelection(
                 read("services", sent.services(),
                         (path, target) -> named(path, target,
                                 (namespace, name) -> new ServiceKey(namespace, new ServiceName(name)))),
@@ -50,8 +50,8 @@ final class WatchRequestReader {
                 client(sent.client(), address), read("keys", sent.keys(), WatchRequestReader::keys));
     }
 
-    private static KeyInterest keys(String path, KeyTarget target) {
-        return new KeyInterest(namespace(path, target.namespace()),
+    private static KeySelection keys(String path, KeyTarget target) {
+        return new KeySelection(namespace(path, target.namespace()),
                 KeyRecords.range(path, target.key(), target.prefix()));
     }
 
@@ -97,9 +97,9 @@ final class WatchRequestReader {
         if (targets == null) {
             return made;
         }
-        if (targets.size() > Interest.MAX_TARGETS) {
+        if (targets.size() > WatchSelection.MAX_TARGETS) {
             throw ProblemException.invalidArgument(field, targets.size() + " entries",
-                    "at most " + Interest.MAX_TARGETS + " entries");
+                    "at most " + WatchSelection.MAX_TARGETS + " entries");
         }
         for (S target : targets) {
             made.add(reader.apply(field + "[" + made.size() + "]", target));

@@ -1,6 +1,6 @@
 package dev.roster.server.api.watch;
 
-import dev.roster.server.api.wire.AnswerBudget;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemStatus;
 import dev.roster.server.feed.ChangeFeed.Change;
@@ -224,8 +224,8 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         return change.items().isEmpty() ? 0 : change.revision();
     }
 
-    /** Offers a change as {@link #offer(byte[], AnswerBudget)} does an event. */
-    boolean offer(Change change, AnswerBudget budget) {
+    /** Offers a change as {@link #offer(byte[], ResponseBudget)} does an event. */
+    boolean offer(Change change, ResponseBudget budget) {
         return offer(encoder.change(change, access), published(change), budget);
     }
 
@@ -233,15 +233,15 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
      * Adds an event, which is neither held nor ever left out, if little or nothing waits; tells whether it did. For one thread at a
      * time.
      *
-     * @throws dev.roster.server.web.ProblemException if it is large, and there is no memory for it
+     * @throws dev.roster.server.problem.ProblemException if it is large, and there is no memory for it
      */
-    boolean offer(byte[] event, AnswerBudget budget) {
+    boolean offer(byte[] event, ResponseBudget budget) {
         return offer(event, 0, budget);
     }
 
-    private boolean offer(byte[] event, long published, AnswerBudget budget) {
+    private boolean offer(byte[] event, long published, ResponseBudget budget) {
         synchronized (pending) {
-            if (!pending.isEmpty() && pendingBytes + event.length > AnswerBudget.SMALL_BYTES) {
+            if (!pending.isEmpty() && pendingBytes + event.length > ResponseBudget.SMALL_BYTES) {
                 return false;
             }
         }

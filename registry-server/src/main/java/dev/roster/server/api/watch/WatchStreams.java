@@ -1,11 +1,11 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.config.delivery.DeliveryObserver;
-import dev.roster.server.web.CallerQuota;
-import dev.roster.server.web.ConcurrencyLimits;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

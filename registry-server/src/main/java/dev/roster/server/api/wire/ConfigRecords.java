@@ -14,7 +14,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ public final class ConfigRecords {
     }
 
     /** Returns what is to be said of a document that is taken all the same. */
-    public static ConfigHint hint(DocumentFlaw hint) {
+    public static ConfigHint hint(DocumentError hint) {
         return new ConfigHint(hint.line(), hint.column(), hint.problem(), hint.expected());
     }
 

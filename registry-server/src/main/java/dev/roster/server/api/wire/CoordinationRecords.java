@@ -6,10 +6,10 @@ import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.coordination.CoordinationSession;
 import dev.roster.api.coordination.Counter;
 import dev.roster.api.coordination.QueueState;
-import dev.roster.server.coordination.ClaimLine;
 import dev.roster.server.coordination.Claims.ClaimStatus;
 import dev.roster.server.coordination.Counters.Counted;
 import dev.roster.server.coordination.OpenSession;
+import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.coordination.Queues.QueueLoad;
 import dev.roster.server.coordination.StoredClaim;
 import java.util.List;
@@ -35,14 +35,14 @@ public final class CoordinationRecords {
     }
 
     /** Returns all who hold something or wait for it. */
-    public static ClaimQueue queue(ClaimLine line) {
+    public static ClaimQueue queue(OrderedClaims line) {
         int limit = limit(line);
         return new ClaimQueue(line.target().namespace().value(), line.target().name().value(), line.revision(), limit,
                 limit - line.taken(), claims(line, line.claims().size()));
     }
 
     /** Returns the same as a list shows it. */
-    public static ClaimSummary summary(ClaimLine line) {
+    public static ClaimSummary summary(OrderedClaims line) {
         return new ClaimSummary(line.target().namespace().value(), line.target().name().value(), limit(line),
                 line.taken(), line.claims().size() - line.holding(), claims(line, MAX_LISTED_CLAIMS));
     }
@@ -59,13 +59,13 @@ public final class CoordinationRecords {
                 counted.revision());
     }
 
-    private static List<Claim> claims(ClaimLine line, int most) {
+    private static List<Claim> claims(OrderedClaims line, int most) {
         int holding = line.holding();
         return IntStream.range(0, Math.min(most, line.claims().size()))
                 .mapToObj(i -> claim(line.claims().get(i), Math.max(0, i - holding + 1))).toList();
     }
 
-    private static int limit(ClaimLine line) {
+    private static int limit(OrderedClaims line) {
         Integer limit = line.limit();
         return limit == null ? 0 : limit;
     }

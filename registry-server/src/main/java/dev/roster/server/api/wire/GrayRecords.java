@@ -8,7 +8,7 @@ import dev.roster.api.config.GrayStep;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

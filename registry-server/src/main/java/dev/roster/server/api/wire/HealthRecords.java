@@ -8,7 +8,7 @@ import dev.roster.api.registry.SharedTrait;
 import dev.roster.api.registry.TraitKind;
 import dev.roster.api.registry.ValueCount;
 import dev.roster.api.registry.ValueCounts;
-import dev.roster.server.registry.Concern;
+import dev.roster.server.registry.HealthIssue;
 import dev.roster.server.registry.ServiceHealth.Distribution;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class HealthRecords {
     }
 
     /** Returns why a service is not simply well, null if it is. */
-    public static @Nullable ServiceConcern concern(@Nullable Concern concern) {
+    public static @Nullable ServiceConcern concern(@Nullable HealthIssue concern) {
         return concern == null
                 ? null
                 : new ServiceConcern(ConcernKind.valueOf(concern.kind().name()), concern.instances(), concern.total(),
@@ -39,7 +39,7 @@ public final class HealthRecords {
     }
 
     /** Returns whether a service needs somebody. */
-    public static ServiceNeed need(Concern.Need need) {
+    public static ServiceNeed need(HealthIssue.Need need) {
         return ServiceNeed.valueOf(need.name());
     }
 

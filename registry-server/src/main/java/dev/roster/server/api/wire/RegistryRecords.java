@@ -26,14 +26,14 @@ import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.Discovery.SelectedService;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.Interventions;
-import dev.roster.server.registry.Interventions.OperatorOverride;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
+import dev.roster.server.registry.OperatorOverrides;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredService;
@@ -71,7 +71,7 @@ public final class RegistryRecords {
         if (origin == null) {
             return null;
         }
-        Declared declared = origin.declared();
+        ForeignRegistration declared = origin.declared();
         return new InstanceOrigin(origin.protocol(), declared.service(), declared.id(), declared.host(),
                 declared.port(), declared.tags(), declared.metadata(), origin.details());
     }
@@ -165,7 +165,7 @@ public final class RegistryRecords {
 
     /** Returns the maintenance of a host, null if there is none. */
     public static @Nullable HostMaintenance maintenance(
-            Interventions.@Nullable HostMaintenance maintenance) {
+            OperatorOverrides.@Nullable HostMaintenance maintenance) {
         return maintenance == null
                 ? null
                 : new HostMaintenance(maintenance.host(), maintenance.reason(), maintenance.by(), maintenance.at());

@@ -5,9 +5,9 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Cursor;
-import dev.roster.server.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 /** Where a search of documents goes on, as a cursor. */
 public final class SearchCursor {

@@ -207,7 +207,7 @@ final class S3Calls {
 
     /** Takes only code and message of the answer: its other parts may repeat the request, with the session token. */
     private RefusedException refused(HttpResponse<Long> answer, byte[] body) {
-        Map<String, String> error = S3Answers.error(body);
+        Map<String, String> error = S3Responses.error(body);
         String code = error.getOrDefault("Code", "");
         String region = answer.headers().firstValue("x-amz-bucket-region")
                 .filter(other -> !other.equals(bucket.region()))

@@ -1,6 +1,6 @@
 package dev.roster.server.backup.s3;
 
-import dev.roster.server.backup.Storage;
+import dev.roster.server.backup.schedule.Storage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,7 +49,7 @@ public final class S3Storage implements Storage {
         for (int pages = 0; pages < MAX_PAGES && files.size() <= MAX_FILES; pages++) {
             ByteArrayOutputStream xml = new ByteArrayOutputStream();
             calls.call(SdkHttpMethod.GET, bucket.page(prefix, token), null, () -> xml, MAX_ANSWER_BYTES);
-            S3Answers.Page page = S3Answers.page(xml.toByteArray());
+            S3Responses.Page page = S3Responses.page(xml.toByteArray());
             page.objects().stream().filter(object -> object.name().startsWith(bucket.prefix()))
                     .forEach(object -> files.add(new StoredFile(object.name().substring(bucket.prefix().length()),
                             object.bytes(), object.written())));

@@ -22,9 +22,9 @@ import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundExcept
 import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.security.AccessException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;

@@ -4,10 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyValue;
@@ -91,7 +91,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
     /** Refuses somebody who may not do something to every item in a change set, without naming those that they do not know. */
     static void requireAll(Caller caller, Role needed, ChangeSet set) {
         if (!mayAll(caller, needed, set)) {
-            caller.require(needed, Place.every(Kind.ITEMS, set.key().namespace()));
+            caller.require(needed, AccessScope.every(Kind.ITEMS, set.key().namespace()));
         }
     }
 

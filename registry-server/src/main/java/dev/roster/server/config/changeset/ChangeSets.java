@@ -17,8 +17,8 @@ import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsEx
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;

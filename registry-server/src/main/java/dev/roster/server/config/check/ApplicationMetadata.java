@@ -3,7 +3,7 @@ package dev.roster.server.config.check;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NearestName;
 import dev.roster.server.config.check.CheckFinding.Kind;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
@@ -54,7 +54,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
      * @throws InvalidArgumentException if it is none
      */
     static Collection<CheckedProperty> parse(String json) {
-        Optional<DocumentFlaw> flaw = DocumentFormat.JSON.check(json);
+        Optional<DocumentError> flaw = DocumentFormat.JSON.check(json);
         if (flaw.isPresent()) {
             throw refused("line " + flaw.get().line() + ": " + flaw.get().problem());
         }

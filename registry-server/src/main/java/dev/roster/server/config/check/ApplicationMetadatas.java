@@ -2,9 +2,9 @@ package dev.roster.server.config.check;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -44,7 +44,7 @@ public final class ApplicationMetadatas {
      */
     public MetadataSummary set(Caller caller, NamespaceName namespace, String application, String json, boolean append,
             boolean refuse) {
-        caller.require(Role.EDITOR, Place.of(Kind.ITEMS, namespace, application));
+        caller.require(Role.EDITOR, AccessScope.of(Kind.ITEMS, namespace, application));
         Key key = key(namespace, application);
         var properties = ApplicationMetadata.parse(json);
         return OptimisticChange.byThePresent(store, view -> {
@@ -66,7 +66,7 @@ public final class ApplicationMetadatas {
 
     /** Returns what is known of an application as this member's replica shows it. */
     public MetadataSummary get(Caller caller, NamespaceName namespace, String application) {
-        caller.require(Role.READER, Place.of(Kind.ITEMS, namespace, application));
+        caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, application));
         return store.view().find(key(namespace, application))
                 .map(found -> summary(application, ApplicationMetadata.read(found.value())))
                 .orElse(new MetadataSummary(application, 0, 0, false));
@@ -74,7 +74,7 @@ public final class ApplicationMetadatas {
 
     /** Forgets what is known of an application; documents are not checked any more. */
     public void remove(Caller caller, NamespaceName namespace, String application) {
-        caller.require(Role.EDITOR, Place.of(Kind.ITEMS, namespace, application));
+        caller.require(Role.EDITOR, AccessScope.of(Kind.ITEMS, namespace, application));
         Outcome.await(store.commit(Txn.of(new DeleteKeys(key(namespace, application)).withoutPrevious())));
     }
 

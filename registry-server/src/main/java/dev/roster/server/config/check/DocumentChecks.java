@@ -1,7 +1,7 @@
 package dev.roster.server.config.check;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
@@ -49,7 +49,7 @@ public final class DocumentChecks {
     }
 
     /** Returns the first reason not to publish a document, if there is one. */
-    public Optional<DocumentFlaw> firstFault(NamespaceName namespace, String item, DocumentFormat format,
+    public Optional<DocumentError> firstFault(NamespaceName namespace, String item, DocumentFormat format,
             String content) {
         List<CheckFinding> findings = new ArrayList<>(schema(namespace, item, format, content));
         ApplicationMetadata metadata = metadata(namespace, item);
@@ -57,7 +57,7 @@ public final class DocumentChecks {
             findings.addAll(metadata.check(format, content));
         }
         return findings.stream().filter(CheckFinding::isFault).findFirst()
-                .map(one -> new DocumentFlaw(one.line(), one.column(), one.problem(), one.expected()));
+                .map(one -> new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
     }
 
     /** Tells whether an item has a schema, or belongs to an application that has said what its properties are. */

@@ -13,7 +13,7 @@ import com.networknt.schema.ValidationLimitExceededException.LimitKind;
 import com.networknt.schema.path.NodePath;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.check.CheckFinding.Kind;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
@@ -70,7 +70,7 @@ final class ItemSchema {
         if (text.length() > MAX_CHARACTERS) {
             throw refused(text.length() + " characters", "at most " + MAX_CHARACTERS + " characters");
         }
-        DocumentFlaw flaw = DocumentFormat.JSON.check(text).orElse(null);
+        DocumentError flaw = DocumentFormat.JSON.check(text).orElse(null);
         if (flaw != null) {
             throw refused("line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(), flaw.expected());
         }

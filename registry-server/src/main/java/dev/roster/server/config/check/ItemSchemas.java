@@ -2,9 +2,9 @@ package dev.roster.server.config.check;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -35,7 +35,7 @@ public final class ItemSchemas {
 
     /** Returns the schema of an item as this member's replica shows it. */
     public SchemaText get(Caller caller, NamespaceName namespace, String item) {
-        caller.require(Role.READER, Place.of(Kind.ITEMS, namespace, item));
+        caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, item));
         return store.view().find(CheckKeys.schema(namespace, item)).map(found -> read(found.value()))
                 .orElse(new SchemaText("", 0));
     }
@@ -49,7 +49,7 @@ public final class ItemSchemas {
      * @throws CheckMismatchException if the item has another one
      */
     public SchemaText set(Caller caller, NamespaceName namespace, String item, long expectedNumber, String text) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         if (!text.isEmpty()) {
             ItemSchema.parse(text).requireBearable();
         }

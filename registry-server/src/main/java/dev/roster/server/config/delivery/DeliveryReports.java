@@ -236,8 +236,8 @@ public final class DeliveryReports {
     }
 
     /** Returns who follows any item of a namespace, as far as this member gets their reports. */
-    List<Follower> followers(NamespaceName namespace) {
-        List<Follower> followers = new ArrayList<>();
+    List<ConfigSubscriber> followers(NamespaceName namespace) {
+        List<ConfigSubscriber> followers = new ArrayList<>();
         synchronized (reports) {
             dropOld(clock.instant());
             reports.values().stream().filter(kept -> kept.report.namespace().equals(namespace))
@@ -246,10 +246,10 @@ public final class DeliveryReports {
         return followers;
     }
 
-    private static void forEach(Kept kept, Consumer<Follower> use) {
+    private static void forEach(Kept kept, Consumer<ConfigSubscriber> use) {
         List<ItemReport> items = kept.report.items();
         for (int i = 0; i < items.size(); i++) {
-            use.accept(new Follower(kept.report.namespace(), kept.report, items.get(i), kept.since.get(i)));
+            use.accept(new ConfigSubscriber(kept.report.namespace(), kept.report, items.get(i), kept.since.get(i)));
         }
     }
 
@@ -290,12 +290,12 @@ public final class DeliveryReports {
     }
 
     private Map<ItemKey, DeliverySummary> summaries(Map<ItemKey, Long> currentVersions) {
-        Map<ItemKey, List<Follower>> followers = new LinkedHashMap<>();
+        Map<ItemKey, List<ConfigSubscriber>> followers = new LinkedHashMap<>();
         currentVersions.keySet().forEach(item -> followers.put(item, new ArrayList<>()));
         synchronized (reports) {
             dropOld(clock.instant());
             reports.values().forEach(kept -> forEach(kept, one -> {
-                List<Follower> ofItem = followers.get(new ItemKey(one.namespace(), one.report().item()));
+                List<ConfigSubscriber> ofItem = followers.get(new ItemKey(one.namespace(), one.report().item()));
                 if (ofItem != null) {
                     ofItem.add(one);
                 }

@@ -39,9 +39,9 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
     }
 
     /** Sums up what applications say of an item whose current version is that. */
-    static DeliverySummary of(List<Follower> followers, long currentVersion, ClientHealth health) {
+    static DeliverySummary of(List<ConfigSubscriber> followers, long currentVersion, ClientHealth health) {
         Map<Long, Count> counts = new TreeMap<>(Comparator.reverseOrder());
-        for (Follower follower : followers) {
+        for (ConfigSubscriber follower : followers) {
             ItemReport report = follower.report();
             int well = report.errors().isEmpty() ? 1 : 0;
             int ill = follower.isWell(health) ? 0 : 1;
@@ -49,7 +49,7 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
             counts.merge(report.fetched(), new Count(report.fetched(), 0, 0, 1, 1 - well, 0), Count::plus);
         }
         List<Client> behind = followers.stream().filter(one -> one.report().isBehind(currentVersion))
-                .map(Follower::named).sorted(ORDER).limit(DeliveryReports.MAX_PENDING).toList();
+                .map(ConfigSubscriber::named).sorted(ORDER).limit(DeliveryReports.MAX_PENDING).toList();
         List<Client> others = behind.size() >= MAX_SHARED_NAMES
                 ? List.of()
                 : first(followers.stream().filter(one -> !one.report().isBehind(currentVersion)),
@@ -59,15 +59,15 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
     }
 
     /** Returns the first by name, without sorting thousands for a few. */
-    private static List<Client> first(Stream<Follower> followers, int most) {
-        PriorityQueue<Follower> first = new PriorityQueue<>(Follower.BY_NAME.reversed());
+    private static List<Client> first(Stream<ConfigSubscriber> followers, int most) {
+        PriorityQueue<ConfigSubscriber> first = new PriorityQueue<>(ConfigSubscriber.BY_NAME.reversed());
         followers.forEach(one -> {
             first.add(one);
             if (first.size() > most) {
                 first.remove();
             }
         });
-        return first.stream().sorted(Follower.BY_NAME).map(Follower::named).toList();
+        return first.stream().sorted(ConfigSubscriber.BY_NAME).map(ConfigSubscriber::named).toList();
     }
 
     boolean isEmpty() {

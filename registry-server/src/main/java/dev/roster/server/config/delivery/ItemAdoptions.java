@@ -9,8 +9,8 @@ import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.AdoptionPage.LabelUse;
 import dev.roster.server.config.delivery.ItemAdoption.Status;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -136,7 +136,7 @@ public final class ItemAdoptions {
             this.current = current;
         }
 
-        void add(Follower follower) {
+        void add(ConfigSubscriber follower) {
             clients++;
             if (!follower.report().errors().isEmpty()) {
                 failed++;

@@ -49,7 +49,7 @@ public final class ItemClients {
         ReadView view = store.view();
         long current = new ConfigView(view).getRelease(item).entry().version();
         List<DeliverySummary> others = reports.toldByOthers(view, item);
-        List<Follower> own = reports.followers(item.namespace()).stream()
+        List<ConfigSubscriber> own = reports.followers(item.namespace()).stream()
                 .filter(one -> one.report().item().equals(item.name())).toList();
         Map<ClientName, Client> all = new HashMap<>();
         own.forEach(one -> all.put(one.all().client(), one.named()));

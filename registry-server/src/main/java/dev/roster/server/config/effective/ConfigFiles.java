@@ -8,7 +8,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitTree;
 import dev.roster.server.config.secret.SecretText;
@@ -17,9 +17,9 @@ import dev.roster.server.config.spring.FileSearch.Taken;
 import dev.roster.server.config.spring.FileSearch.UnusableFilesException;
 import dev.roster.server.config.spring.SpringDocument;
 import dev.roster.server.config.spring.SpringDocuments;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class ConfigFiles implements FileSearch.Tree {
      * @param read the items that the caller had to be allowed to read
      * @param showsSecrets whether the caller had to be allowed to read secrets
      */
-    record Footprint(NamespaceName namespace, List<Object> layout, Map<ItemKey, Long> tried, List<Place> read,
+    record Footprint(NamespaceName namespace, List<Object> layout, Map<ItemKey, Long> tried, List<AccessScope> read,
             boolean showsSecrets) {
 
         boolean isUnchanged(ReadView store) {
@@ -170,7 +170,7 @@ final class ConfigFiles implements FileSearch.Tree {
         SpringDocuments read = documents.read(release(path));
         weight += ReadDocuments.weight(read);
         if (!read.complete() || weight > MAX_WEIGHT) {
-            DocumentFlaw flaw = read.flaw();
+            DocumentError flaw = read.flaw();
             throw new InvalidArgumentException("item", release(path).item(),
                     flaw == null
                             ? "fewer properties in the items of one application"

@@ -6,7 +6,7 @@ import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.effective.EffectiveConfig.ConditionalDocument;
 import dev.roster.server.config.effective.EffectiveConfig.EffectiveProperty;
 import dev.roster.server.config.effective.EffectiveConfig.Origin;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.spring.Placeholders;
 import dev.roster.server.config.spring.SpringDocument;
@@ -35,7 +35,7 @@ final class EffectiveReading {
     /** Adds an item with what Spring Boot makes of it. */
     void add(Release release, SpringDocuments read) {
         complete &= read.complete();
-        DocumentFlaw flaw = read.flaw();
+        DocumentError flaw = read.flaw();
         if (flaw != null) {
             conditional.add(document(release, 1, flaw.line(), flaw.column(), new Verdict(false, List.of(), flaw)));
         }
@@ -117,7 +117,7 @@ final class EffectiveReading {
                 active.add(documents.get(i));
             }
             if (!verdict.active() || !verdict.open().isEmpty()) {
-                DocumentFlaw flaw = verdict.flaw();
+                DocumentError flaw = verdict.flaw();
                 DocumentProperty place = documents.get(i).condition();
                 conditional.add(flaw == null
                         ? document(release, number, place.line(), place.column(), verdict)
@@ -128,7 +128,7 @@ final class EffectiveReading {
     }
 
     private static ConditionalDocument document(Release release, int number, int line, int column, Verdict verdict) {
-        DocumentFlaw flaw = verdict.flaw();
+        DocumentError flaw = verdict.flaw();
         return new ConditionalDocument(release.item().name(), release.entry().version(), number, line, column,
                 verdict.active(), verdict.open(), flaw == null ? null : flaw.problem(),
                 flaw == null ? null : flaw.expected());

@@ -39,7 +39,7 @@ public enum DocumentFormat {
      *
      * @return the first one, empty if the document is good; an empty document is good unless the format is JSON or XML
      */
-    public Optional<DocumentFlaw> check(String content) {
+    public Optional<DocumentError> check(String content) {
         return loneSurrogate(content).or(() -> switch (this) {
             case YAML -> YamlCheck.firstFlaw(content);
             case PROPERTIES -> PropertiesCheck.firstFlaw(content);
@@ -51,7 +51,7 @@ public enum DocumentFormat {
     }
 
     /** Returns what Spring Boot reads otherwise than it looks. The document must have no flaw. */
-    public List<DocumentFlaw> surprises(String content) {
+    public List<DocumentError> surprises(String content) {
         return switch (this) {
             case PROPERTIES -> PropertiesCheck.ignoredSeparators(content);
             case YAML -> YamlCheck.oddColons(content);
@@ -60,11 +60,11 @@ public enum DocumentFormat {
     }
 
     /** Half a character cannot be written in UTF-8: what is read back would differ from what was published. */
-    private static Optional<DocumentFlaw> loneSurrogate(String content) {
+    private static Optional<DocumentError> loneSurrogate(String content) {
         for (int i = 0; i < content.length(); i++) {
             if (Character.isSurrogate(content.charAt(i))) {
                 if (!Character.isSupplementaryCodePoint(content.codePointAt(i))) {
-                    return Optional.of(DocumentFlaw.at(content, i, "found half of a surrogate pair",
+                    return Optional.of(DocumentError.at(content, i, "found half of a surrogate pair",
                             "text that can be written in UTF-8"));
                 }
                 i++;

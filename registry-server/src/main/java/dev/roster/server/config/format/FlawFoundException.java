@@ -20,7 +20,7 @@ final class FlawFoundException extends Exception {
     }
 
     /** Returns the flaw with its line and column. */
-    DocumentFlaw in(String text, String expected) {
-        return DocumentFlaw.at(text, offset, problem, expected);
+    DocumentError in(String text, String expected) {
+        return DocumentError.at(text, offset, problem, expected);
     }
 }

@@ -25,13 +25,13 @@ final class JsonCheck {
     private JsonCheck() {}
 
     /** Returns the first flaw, if there is one. */
-    static Optional<DocumentFlaw> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), content)) {
             return firstFlaw(parser);
         }
     }
 
-    private static Optional<DocumentFlaw> firstFlaw(JsonParser parser) {
+    private static Optional<DocumentError> firstFlaw(JsonParser parser) {
         try {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return flaw(parser.currentTokenLocation(), "found no object at the top");
@@ -53,8 +53,8 @@ final class JsonCheck {
         }
     }
 
-    private static Optional<DocumentFlaw> flaw(TokenStreamLocation where, String problem) {
-        return Optional.of(new DocumentFlaw(Math.max(1, where.getLineNr()), Math.max(1, where.getColumnNr()), problem,
+    private static Optional<DocumentError> flaw(TokenStreamLocation where, String problem) {
+        return Optional.of(new DocumentError(Math.max(1, where.getLineNr()), Math.max(1, where.getColumnNr()), problem,
                 EXPECTED));
     }
 

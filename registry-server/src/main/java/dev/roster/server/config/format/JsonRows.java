@@ -18,7 +18,7 @@ import tools.jackson.core.TokenStreamLocation;
  * @param rows the objects, in their order, up to the flaw
  * @param flaw what is wrong, null if nothing is
  */
-public record JsonRows(List<Row> rows, @Nullable DocumentFlaw flaw) {
+public record JsonRows(List<Row> rows, @Nullable DocumentError flaw) {
     public JsonRows {
         rows = List.copyOf(rows);
     }
@@ -55,7 +55,7 @@ public record JsonRows(List<Row> rows, @Nullable DocumentFlaw flaw) {
             return new JsonRows(rows, null);
         } catch (JacksonException e) {
             TokenStreamLocation where = e.getLocation();
-            return new JsonRows(rows, new DocumentFlaw(where == null ? 1 : Math.max(1, where.getLineNr()),
+            return new JsonRows(rows, new DocumentError(where == null ? 1 : Math.max(1, where.getLineNr()),
                     where == null ? 1 : Math.max(1, where.getColumnNr()), JsonCheck.firstLine(e.getOriginalMessage()),
                     "a JSON array of objects (RFC 8259) without duplicate keys"));
         }
@@ -78,7 +78,7 @@ public record JsonRows(List<Row> rows, @Nullable DocumentFlaw flaw) {
 
     private static JsonRows flawed(List<Row> rows, JsonParser parser, String problem, String expected) {
         TokenStreamLocation where = parser.currentTokenLocation();
-        return new JsonRows(rows, new DocumentFlaw(Math.max(1, where.getLineNr()), Math.max(1, where.getColumnNr()),
+        return new JsonRows(rows, new DocumentError(Math.max(1, where.getLineNr()), Math.max(1, where.getColumnNr()),
                 problem, expected));
     }
 }

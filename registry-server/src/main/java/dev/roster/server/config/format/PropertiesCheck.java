@@ -26,7 +26,7 @@ final class PropertiesCheck {
     private PropertiesCheck() {}
 
     /** Returns the first flaw, if there is one. */
-    static Optional<DocumentFlaw> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content) {
         try {
             new Reading(content, true, (document, offset, key, value, start, end) -> {}).document();
             return Optional.empty();
@@ -49,11 +49,11 @@ final class PropertiesCheck {
     }
 
     /** Returns where lines are that look like the end of a document and are none, since a comment is next to them. */
-    static List<DocumentFlaw> ignoredSeparators(String content) {
+    static List<DocumentError> ignoredSeparators(String content) {
         try {
             return new Reading(content, false, (document, offset, key, value, start, end) -> {}).document().ignored
                     .stream()
-                    .limit(MAX_HINTS).map(offset -> DocumentFlaw.at(content, offset, "this line" + NO_SEPARATOR,
+                    .limit(MAX_HINTS).map(offset -> DocumentError.at(content, offset, "this line" + NO_SEPARATOR,
                             "an empty line in front of it, and behind it a property before the next comment"))
                     .toList();
         } catch (FlawFoundException e) {
@@ -214,7 +214,7 @@ final class PropertiesCheck {
         }
 
         private int line(int offset) {
-            return DocumentFlaw.at(text, offset, "", "").line();
+            return DocumentError.at(text, offset, "", "").line();
         }
 
         /** Reads to the end of the logical line, or up to a character that ends it, and returns what was read. */

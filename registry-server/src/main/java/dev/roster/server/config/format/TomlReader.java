@@ -24,7 +24,7 @@ final class TomlReader {
     }
 
     /** Returns the first flaw, if there is one. */
-    static Optional<DocumentFlaw> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content) {
         try {
             TomlReader reader = new TomlReader(content);
             while (!reader.in.atEnd()) {

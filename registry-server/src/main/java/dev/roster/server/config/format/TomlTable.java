@@ -161,6 +161,6 @@ final class TomlTable implements TomlNode {
     }
 
     private int line(Entry known) {
-        return DocumentFlaw.at(text, known.offset(), "", "").line();
+        return DocumentError.at(text, known.offset(), "", "").line();
     }
 }

@@ -22,7 +22,7 @@ final class XmlCheck {
     private XmlCheck() {}
 
     /** Returns the first flaw, if there is one. */
-    static Optional<DocumentFlaw> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content) {
         int doctype = doctype(content);
         if (doctype >= 0) {
             return flaw(content, doctype, "found a document type");
@@ -35,7 +35,7 @@ final class XmlCheck {
         }
     }
 
-    private static Optional<DocumentFlaw> firstFlaw(String content, XMLStreamReader reader) throws XMLStreamException {
+    private static Optional<DocumentError> firstFlaw(String content, XMLStreamReader reader) throws XMLStreamException {
         String encoding = reader.getCharacterEncodingScheme();
         if (encoding != null && !encoding.toUpperCase(Locale.ROOT).equals("UTF-8")) {
             return flaw(content, content.indexOf("encoding"), "found the encoding " + encoding);
@@ -86,15 +86,15 @@ final class XmlCheck {
         return Math.max(0, content.lastIndexOf('<', end.getCharacterOffset() - 1));
     }
 
-    private static Optional<DocumentFlaw> flaw(String content, int offset, String problem) {
-        return Optional.of(DocumentFlaw.at(content, offset, problem, EXPECTED));
+    private static Optional<DocumentError> flaw(String content, int offset, String problem) {
+        return Optional.of(DocumentError.at(content, offset, problem, EXPECTED));
     }
 
-    private static Optional<DocumentFlaw> flaw(String content, XMLStreamException e) {
+    private static Optional<DocumentError> flaw(String content, XMLStreamException e) {
         Location where = e.getLocation();
         return where == null
                 ? flaw(content, content.length(), problem(e))
-                : Optional.of(new DocumentFlaw(Math.max(1, where.getLineNumber()),
+                : Optional.of(new DocumentError(Math.max(1, where.getLineNumber()),
                         Math.max(1, where.getColumnNumber()), problem(e), EXPECTED));
     }
 

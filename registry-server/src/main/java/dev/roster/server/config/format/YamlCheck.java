@@ -47,32 +47,32 @@ final class YamlCheck {
     private YamlCheck() {}
 
     /** Returns where a colon does not end a key, though it looks so. */
-    static List<DocumentFlaw> oddColons(String content) {
+    static List<DocumentError> oddColons(String content) {
         return ODD_COLON.matcher(content).results()
-                .map(colon -> DocumentFlaw.at(content, colon.start(1),
+                .map(colon -> DocumentError.at(content, colon.start(1),
                         "this colon ends no key: it is a wide one, or no ordinary blank follows",
                         "an ordinary colon and an ordinary blank after a key"))
                 .toList();
     }
 
     /** Returns the first flaw, if there is one. */
-    static Optional<DocumentFlaw> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content) {
         return unprintable(content).or(() -> shapeAndValues(content));
     }
 
-    private static Optional<DocumentFlaw> unprintable(String content) {
+    private static Optional<DocumentError> unprintable(String content) {
         int codePoint;
         for (int i = 0; i < content.length(); i += Character.charCount(codePoint)) {
             codePoint = content.codePointAt(i);
             if (!StreamReader.isPrintable(codePoint)) {
-                return Optional.of(DocumentFlaw.at(content, i,
+                return Optional.of(DocumentError.at(content, i,
                         String.format("found character U+%04X, which YAML does not allow", codePoint), EXPECTED));
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<DocumentFlaw> shapeAndValues(String content) {
+    private static Optional<DocumentError> shapeAndValues(String content) {
         LoaderOptions options = options();
         TracingConstructor constructor = new TracingConstructor(options);
         try {
@@ -119,11 +119,11 @@ final class YamlCheck {
         return e.getContextMark() != null && (string || "while scanning a simple key".equals(context));
     }
 
-    private static Optional<DocumentFlaw> flaw(String content, @Nullable Mark mark, @Nullable String problem) {
+    private static Optional<DocumentError> flaw(String content, @Nullable Mark mark, @Nullable String problem) {
         String known = problem == null ? "not YAML" : problem;
         return Optional.of(mark == null
-                ? DocumentFlaw.at(content, content.length(), known, EXPECTED)
-                : new DocumentFlaw(mark.getLine() + 1, mark.getColumn() + 1, known, EXPECTED));
+                ? DocumentError.at(content, content.length(), known, EXPECTED)
+                : new DocumentError(mark.getLine() + 1, mark.getColumn() + 1, known, EXPECTED));
     }
 
     /** Ends the first pass at the first flaw; never leaves this class. */

@@ -16,11 +16,11 @@ import java.util.Optional;
  * @param at when it was published
  * @param notes what was passed over, or is read otherwise than its author may think
  */
-public record AppliedCommit(GitLocation location, Commit commit, Instant at, List<Remark> notes) {
+public record AppliedCommit(GitLocation location, Commit commit, Instant at, List<FileWarning> notes) {
     private static final int VERSION = 1;
 
     public AppliedCommit {
-        notes = Remark.kept(notes);
+        notes = FileWarning.kept(notes);
     }
 
     static Optional<AppliedCommit> find(ReadView view, NamespaceName namespace) {
@@ -28,13 +28,13 @@ public record AppliedCommit(GitLocation location, Commit commit, Instant at, Lis
     }
 
     Value toValue() {
-        return Remark.write(commit.write(location.write(new ValueWriter(VERSION))).instant(at), notes).toValue();
+        return FileWarning.write(commit.write(location.write(new ValueWriter(VERSION))).instant(at), notes).toValue();
     }
 
     static AppliedCommit read(Value value) {
         ValueReader reader = new ValueReader(value, VERSION);
         AppliedCommit applied = new AppliedCommit(GitLocation.read(reader), Commit.read(reader), reader.instant("at"),
-                Remark.read(reader));
+                FileWarning.read(reader));
         reader.end();
         return applied;
     }

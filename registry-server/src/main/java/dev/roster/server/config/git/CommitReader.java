@@ -46,9 +46,9 @@ final class CommitReader {
     private final Map<String, TrackedFile> before;
     private final Map<String, TrackedFile> after = new LinkedHashMap<>();
     private final List<ItemChange> changes = new ArrayList<>();
-    private final List<Remark> faults = new ArrayList<>();
-    private final List<Remark> notes = new ArrayList<>();
-    private final List<Remark> losses = new ArrayList<>();
+    private final List<FileWarning> faults = new ArrayList<>();
+    private final List<FileWarning> notes = new ArrayList<>();
+    private final List<FileWarning> losses = new ArrayList<>();
     private long readBytes;
 
     /**
@@ -59,8 +59,8 @@ final class CommitReader {
      * @param losses items that are there, and are replaced or deleted
      */
     record Difference(List<ItemChange> changes, List<Operation> tracking, Map<ItemName, String> paths,
-            List<Remark> notes,
-            List<Remark> losses) {}
+            List<FileWarning> notes,
+            List<FileWarning> losses) {}
 
     CommitReader(ReadView view, NamespaceName namespace, Branch branch) {
         this.namespace = namespace;
@@ -103,7 +103,7 @@ final class CommitReader {
     private void take(Entry file, Slot slot) {
         String path = file.path();
         if (slot.isDocument() && !slot.item().value().equals(slot.wanted())) {
-            notes.add(Remark.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
+            notes.add(FileWarning.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
                     + " is taken or not allowed. Config server's clients read it; Roster's own do so only if they import that item"));
         }
         TrackedFile tracked = new TrackedFile(slot.item(), file.blob());
@@ -117,9 +117,9 @@ final class CommitReader {
                 after.put(path, tracked);
             });
         } catch (InvalidDocumentException e) {
-            faults.add(Remark.of(path, e.flaw()));
+            faults.add(FileWarning.of(path, e.flaw()));
         } catch (InvalidArgumentException e) {
-            faults.add(Remark.of(path, "expected " + e.expected()));
+            faults.add(FileWarning.of(path, "expected " + e.expected()));
         }
     }
 
@@ -156,9 +156,9 @@ final class CommitReader {
     /** Applications would miss a document, or a file that they have had. Nobody misses a picture. */
     private Optional<String> unreadable(Entry file, Slot slot, String why) {
         if (slot.isDocument() || before.containsKey(file.path())) {
-            faults.add(Remark.of(file.path(), why));
+            faults.add(FileWarning.of(file.path(), why));
         } else {
-            notes.add(Remark.of(file.path(), "is left out: it " + why));
+            notes.add(FileWarning.of(file.path(), "is left out: it " + why));
         }
         return Optional.empty();
     }
@@ -174,7 +174,7 @@ final class CommitReader {
         changes.add(new ItemChange.Publish(item, publication,
                 current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
         if (current != null) {
-            losses.add(Remark.of(item.name().value(), "is replaced by " + path));
+            losses.add(FileWarning.of(item.name().value(), "is replaced by " + path));
         }
     }
 
@@ -198,7 +198,7 @@ final class CommitReader {
 
     private void delete(ItemKey item) {
         changes.add(new ItemChange.Delete(item, items.findLast(item).orElseThrow().version(), branch.head().comment()));
-        losses.add(Remark.of(item.name().value(), "is deleted, since no file stands for it"));
+        losses.add(FileWarning.of(item.name().value(), "is deleted, since no file stands for it"));
     }
 
     private List<Operation> tracking() {

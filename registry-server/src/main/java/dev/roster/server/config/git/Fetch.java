@@ -39,10 +39,10 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
      * @param reason for a person
      * @param faults the first of the files or items that it is about
      */
-    public record Failure(Cause cause, @Nullable Commit commit, String reason, List<Remark> faults) {
+    public record Failure(Cause cause, @Nullable Commit commit, String reason, List<FileWarning> faults) {
         public Failure {
-            reason = Commit.line(reason, Remark.MAX_CHARACTERS);
-            faults = Remark.kept(faults);
+            reason = Commit.line(reason, FileWarning.MAX_CHARACTERS);
+            faults = FileWarning.kept(faults);
         }
     }
 
@@ -63,7 +63,7 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         }
 
         /** Says why a commit is broken. */
-        public static FailedException refused(Commit commit, String reason, List<Remark> faults) {
+        public static FailedException refused(Commit commit, String reason, List<FileWarning> faults) {
             return new FailedException(new Failure(Cause.REFUSED, commit, reason, faults), null);
         }
 
@@ -93,7 +93,7 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
             if (failure.commit != null) {
                 failure.commit.write(writer);
             }
-            Remark.write(writer.text(failure.reason), failure.faults);
+            FileWarning.write(writer.text(failure.reason), failure.faults);
         }
         return writer.toValue();
     }
@@ -108,6 +108,6 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
 
     private static Failure readFailure(ValueReader reader) {
         return new Failure(reader.choice("cause", Cause.class), reader.flag("commit") ? Commit.read(reader) : null,
-                reader.text("reason"), Remark.read(reader));
+                reader.text("reason"), FileWarning.read(reader));
     }
 }

@@ -16,12 +16,12 @@ import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -93,7 +93,7 @@ public final class GitFetcher {
         if (confirmed == null) {
             caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
         } else {
-            caller.require(Role.ADMIN, Place.of(namespace));
+            caller.require(Role.ADMIN, AccessScope.of(namespace));
             if (!confirmed.matches("[0-9a-f]{40}")) {
                 throw new InvalidArgumentException("confirm", confirmed, "the id of a commit, all 40 digits");
             }
@@ -170,7 +170,8 @@ public final class GitFetcher {
                 }
             } catch (MisplacedSecretException e) {
                 String path = difference.paths().getOrDefault(new ItemName(e.place().item()), e.place().item());
-                throw FailedException.refused(head, "A secret cannot be encrypted", List.of(Remark.of(path, e.flaw())));
+                throw FailedException.refused(head, "A secret cannot be encrypted",
+                        List.of(FileWarning.of(path, e.flaw())));
             } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
                 throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
             }

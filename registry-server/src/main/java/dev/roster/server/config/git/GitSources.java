@@ -11,10 +11,10 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -72,7 +72,7 @@ public final class GitSources {
     /** Tells the same, empty if it follows nothing. */
     public Optional<SourceStatus> find(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
-        boolean seesAll = caller.may(Role.READER, Place.every(Kind.ITEMS, namespace));
+        boolean seesAll = caller.may(Role.READER, AccessScope.every(Kind.ITEMS, namespace));
         ReadView view = store.view();
         AppliedCommit applied = AppliedCommit.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
         Fetch fetch = Fetch.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
@@ -106,7 +106,7 @@ public final class GitSources {
      */
     public void set(Caller caller, NamespaceName namespace, long expectedNumber, Settings settings,
             GitCredentials.Update secrets) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         repositories.requireAllowed(settings.location());
         change(namespace, view -> {
             GitSource before = GitSource.find(view, namespace).orElse(null);
@@ -177,7 +177,7 @@ public final class GitSources {
      * @throws NotFollowingException if it follows nothing
      */
     public void remove(Caller caller, NamespaceName namespace) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         change(namespace, view -> {
             AuditContext.note("repository of " + namespace, describe(GitSource.get(view, namespace)), describe(null));
             return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),

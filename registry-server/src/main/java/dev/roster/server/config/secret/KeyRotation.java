@@ -4,9 +4,9 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.secret.SecretException.DataKeyConflictException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
 import dev.roster.server.config.secret.SecretVault.Sealed;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -115,7 +115,7 @@ public final class KeyRotation {
 
     /** Returns the keys of a namespace as this member's replica shows them. */
     public Status status(Caller caller, NamespaceName namespace) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         return status(store.view(), namespace);
     }
 
@@ -132,7 +132,7 @@ public final class KeyRotation {
      * @throws DataKeyConflictException if the namespace has no secret, or somebody else does the same
      */
     public Status rotate(Caller caller, NamespaceName namespace) {
-        caller.require(Role.ADMIN, Place.of(namespace));
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
         String before = vault.keys().currentId(store.view(), namespace).orElse("none");
         vault.keys().rotate(namespace, caller.name(), id -> {
             AuditContext.note(namespace.value(), "data key " + before, "data key " + id);
@@ -143,7 +143,7 @@ public final class KeyRotation {
 
     /** Makes a new master key wrap, where that is up to this member, and wraps data keys anew that another one has wrapped. */
     public Rewrapped rotateMasterKey(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         DataKeys keys = vault.keys();
         List<DataKey> all = keys.all(Outcome.await(store.linearizableView()));
         String before = wrapping.current();

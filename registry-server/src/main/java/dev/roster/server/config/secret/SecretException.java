@@ -1,7 +1,7 @@
 package dev.roster.server.config.secret;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 
 /** Why something was not done with a secret. Nothing was changed, and no message has any part of a secret. */
 public abstract sealed class SecretException extends RuntimeException
@@ -35,9 +35,9 @@ public abstract sealed class SecretException extends RuntimeException
         private static final long serialVersionUID = 1L;
 
         private final transient SecretPlace place;
-        private final transient DocumentFlaw flaw;
+        private final transient DocumentError flaw;
 
-        MisplacedSecretException(SecretPlace place, DocumentFlaw flaw) {
+        MisplacedSecretException(SecretPlace place, DocumentError flaw) {
             super("item " + place + ", line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem());
             this.place = place;
             this.flaw = flaw;
@@ -49,7 +49,7 @@ public abstract sealed class SecretException extends RuntimeException
         }
 
         /** Returns what is wrong; it has no part of a secret. */
-        public DocumentFlaw flaw() {
+        public DocumentError flaw() {
             return flaw;
         }
     }

@@ -2,7 +2,7 @@ package dev.roster.server.config.secret;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
@@ -331,7 +331,7 @@ public final class SecretVault {
     }
 
     private static MisplacedSecretException flaw(SecretPlace place, String content, int offset, String problem) {
-        DocumentFlaw at = DocumentFlaw.at(content, Math.max(0, offset), problem,
+        DocumentError at = DocumentError.at(content, Math.max(0, offset), problem,
                 "secrets as " + SecretText.MARK
                         + " and the value, at the beginning of a string, without anchor or tag; in"
                         + " XML and plain text with " + SecretText.MARK_END

@@ -1,6 +1,6 @@
 package dev.roster.server.config.spring;
 
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
@@ -30,7 +30,7 @@ import org.springframework.core.io.ByteArrayResource;
  * @param complete whether these are all; a text with more than {@link DocumentProperties} allows is not read
  * @param flaw why the text cannot be read, null if it can; only what was stored before that was refused has one
  */
-public record SpringDocuments(List<SpringDocument> documents, boolean complete, @Nullable DocumentFlaw flaw) {
+public record SpringDocuments(List<SpringDocument> documents, boolean complete, @Nullable DocumentError flaw) {
     private static final SpringDocuments NONE = new SpringDocuments(List.of(), true, null);
 
     /** Without aliases, the names in such a text take a megabyte or two at most. */
@@ -53,7 +53,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
                     : new SpringDocuments(List.of(), false, null);
         } catch (IOException | RuntimeException e) {
             return new SpringDocuments(List.of(), false, format.check(content)
-                    .orElseGet(() -> new DocumentFlaw(1, 1,
+                    .orElseGet(() -> new DocumentError(1, 1,
                             "found what Spring Boot cannot read: no application starts with it", "another document")));
         }
     }

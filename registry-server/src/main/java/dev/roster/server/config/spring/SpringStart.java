@@ -1,6 +1,6 @@
 package dev.roster.server.config.spring;
 
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.spring.BootRun.FailedException;
@@ -51,7 +51,7 @@ public final class SpringStart {
      * @param open what only the application knows and this depends on: {@code ${name}} for a placeholder, or a cloud platform
      * @param flaw why no application starts with it, null if one does; such a document does not count
      */
-    public record Verdict(boolean active, List<String> open, @Nullable DocumentFlaw flaw) {
+    public record Verdict(boolean active, List<String> open, @Nullable DocumentError flaw) {
         private static final Verdict COUNTS = new Verdict(true, List.of(), null);
 
         public Verdict {
@@ -90,7 +90,7 @@ public final class SpringStart {
      *
      * @param content what its format allows
      */
-    public static Optional<DocumentFlaw> firstFlaw(DocumentFormat format, String content) {
+    public static Optional<DocumentError> firstFlaw(DocumentFormat format, String content) {
         if (SpringDocuments.isPlainlyReadable(format, content)) {
             return Optional.empty();
         }
@@ -107,20 +107,20 @@ public final class SpringStart {
     }
 
     /** Tries a document alone, on the platform that it is for: elsewhere Boot does not look at the rest of its conditions. */
-    private static Optional<DocumentFlaw> flaw(SpringDocument document) {
+    private static Optional<DocumentError> flaw(SpringDocument document) {
         try {
             BootRun.run(Map.of(0, document), List.of(), platform(document));
             return Optional.empty();
         } catch (FailedException e) {
-            return Optional.of(StartFlaws.of(document, e.reason()));
+            return Optional.of(StartupErrors.of(document, e.reason()));
         }
     }
 
-    static DocumentFlaw flaw(SpringDocument document, @Nullable String name, String problem, String expected) {
+    static DocumentError flaw(SpringDocument document, @Nullable String name, String problem, String expected) {
         DocumentProperty place = document.properties().get(name == null ? document.telling().getFirst() : name);
         return place == null
-                ? new DocumentFlaw(1, 1, problem, expected)
-                : new DocumentFlaw(place.line(), place.column(), problem, expected);
+                ? new DocumentError(1, 1, problem, expected)
+                : new DocumentError(place.line(), place.column(), problem, expected);
     }
 
     /** Returns the platform that a document is for, null if it is for any or names none that there is. */
@@ -211,18 +211,18 @@ public final class SpringStart {
                 return run(left, null);
             } catch (FailedException together) {
                 left.entrySet().removeIf(one -> hasPlaceholder(one.getValue()) && refuse(one.getKey(),
-                        Optional.of(StartFlaws.of(one.getValue(), together.reason()))));
+                        Optional.of(StartupErrors.of(one.getValue(), together.reason()))));
                 try {
                     return run(left, null);
                 } catch (FailedException e) {
                     left.entrySet().removeIf(
-                            one -> refuse(one.getKey(), Optional.of(StartFlaws.of(one.getValue(), e.reason()))));
+                            one -> refuse(one.getKey(), Optional.of(StartupErrors.of(one.getValue(), e.reason()))));
                     return new BitSet();
                 }
             }
         }
 
-        private boolean refuse(int index, Optional<DocumentFlaw> flaw) {
+        private boolean refuse(int index, Optional<DocumentError> flaw) {
             flaw.ifPresent(found -> verdicts.set(index, new Verdict(false, List.of(), found)));
             return flaw.isPresent();
         }

@@ -1,6 +1,6 @@
 package dev.roster.server.config.transfer;
 
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.JsonRows;
 import java.util.List;
@@ -45,10 +45,10 @@ final class ApolloItems {
      */
     static String document(DocumentFormat format, String text) {
         JsonRows rows = JsonRows.read(text, ImportLimits.MAX_ENTRIES);
-        DocumentFlaw flaw = rows.flaw();
+        DocumentError flaw = rows.flaw();
         if (flaw != null) {
             throw new MalformedEntryException(
-                    new ImportFlaw(flaw.line(), flaw.column(), flaw.problem(),
+                    new ImportError(flaw.line(), flaw.column(), flaw.problem(),
                             "the list of items that Apollo exports"));
         }
         return format == DocumentFormat.PROPERTIES ? properties(rows.rows()) : content(rows.rows());
@@ -58,7 +58,7 @@ final class ApolloItems {
         return rows.stream().filter(row -> CONTENT.equals(row.fields().get("key"))).findFirst()
                 .map(row -> row.fields().getOrDefault("value", ""))
                 .orElseThrow(() -> new MalformedEntryException(
-                        ImportFlaw.of("has no item " + CONTENT, "the one that holds the document")));
+                        ImportError.of("has no item " + CONTENT, "the one that holds the document")));
     }
 
     private static String properties(List<JsonRows.Row> rows) {

@@ -42,7 +42,7 @@ final class ApolloReader implements SourceReader {
                 findings.ignore(entry.place(), "hidden");
             } else if (!isNamespace(entry)) {
                 findings.addFlaw(entry.place(), null,
-                        ImportFlaw.of("is no namespace of Apollo", "a name of appId+cluster+namespace"));
+                        ImportError.of("is no namespace of Apollo", "a name of appId+cluster+namespace"));
             } else if (!Objects.equals(environment, environmentOf(entry))) {
                 findings.ignore(entry.place(), "of the environment " + environmentOf(entry));
             } else {
@@ -55,7 +55,7 @@ final class ApolloReader implements SourceReader {
         String[] parts = entry.name().split("[+]", -1);
         DocumentFile file = DocumentFile.of(parts[2]).orElse(null);
         if (file == null) {
-            findings.addFlaw(entry.place(), null, ImportFlaw.of("has no extension of a document",
+            findings.addFlaw(entry.place(), null, ImportError.of("has no extension of a document",
                     ".properties, .yml, .yaml, .json, .xml or .txt"));
             return;
         }

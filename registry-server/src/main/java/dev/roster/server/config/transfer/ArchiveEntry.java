@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param content unpacks it
  * @param flaw why it is not to be read whatever it is, null if it may be
  */
-record ArchiveEntry(String place, String path, Content content, @Nullable ImportFlaw flaw) {
+record ArchiveEntry(String place, String path, Content content, @Nullable ImportError flaw) {
 
     /** What is in a file. */
     @FunctionalInterface
@@ -55,7 +55,7 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
     }
 
     /** Returns the same file, not to be read. */
-    ArchiveEntry with(ImportFlaw found) {
+    ArchiveEntry with(ImportError found) {
         return new ArchiveEntry(place, path, content, found);
     }
 

@@ -17,7 +17,7 @@ public final class ArchivePath {
      * @throws UnusableArchiveException if it is absolute, leads out of the archive, or could be read in two ways
      */
     public static void check(String path) {
-        ImportFlaw flaw = flaw(path);
+        ImportError flaw = flaw(path);
         if (flaw != null) {
             throw new UnusableArchiveException(shown(path), flaw.problem(), flaw.expected());
         }
@@ -32,7 +32,7 @@ public final class ArchivePath {
     }
 
     /** Returns what is wrong with a path, null if nothing is. */
-    static @Nullable ImportFlaw flaw(String path) {
+    static @Nullable ImportError flaw(String path) {
         if (path.getBytes(StandardCharsets.UTF_8).length > ImportLimits.MAX_PATH_BYTES) {
             return flawed("has a path of more than " + ImportLimits.MAX_PATH_BYTES + " bytes");
         }
@@ -54,7 +54,7 @@ public final class ArchivePath {
         return null;
     }
 
-    private static ImportFlaw flawed(String problem) {
-        return ImportFlaw.of(problem, EXPECTED);
+    private static ImportError flawed(String problem) {
+        return ImportError.of(problem, EXPECTED);
     }
 }

@@ -65,7 +65,7 @@ final class ArchiveReader {
         List<ArchiveEntry> entries = new ArrayList<>(all.size());
         for (ArchiveEntry entry : all) {
             String added = AddedFile.reason(entry.place());
-            ImportFlaw flaw = entry.flaw();
+            ImportError flaw = entry.flaw();
             if (added != null) {
                 findings.ignore(entry.place(), added);
             } else if (flaw != null) {

@@ -1,6 +1,6 @@
 package dev.roster.server.config.transfer;
 
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.JsonRows;
 import dev.roster.server.config.transfer.DocumentFile.Found;
@@ -35,7 +35,7 @@ final class ConsulReader {
      */
     static void read(String json, SourceOptions options, Findings findings) {
         JsonRows rows = JsonRows.read(json, ImportLimits.MAX_ENTRIES);
-        DocumentFlaw flaw = rows.flaw();
+        DocumentError flaw = rows.flaw();
         if (flaw != null) {
             throw new UnusableArchiveException("",
                     "is no export of Consul: line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
@@ -60,7 +60,7 @@ final class ConsulReader {
         String key = row.fields().get("key");
         if (key == null) {
             findings.addFlaw("", null,
-                    new ImportFlaw(row.line(), 1, "the object has no key", "objects with key, flags and value"));
+                    new ImportError(row.line(), 1, "the object has no key", "objects with key, flags and value"));
             return;
         }
         String prefix = options.prefix().isEmpty() ? "" : options.prefix() + "/";
@@ -72,7 +72,7 @@ final class ConsulReader {
             try {
                 add(key, key.substring(prefix.length()), text(row.fields().getOrDefault("value", "")));
             } catch (IllegalArgumentException e) {
-                findings.addFlaw(key, null, new ImportFlaw(row.line(), 1, "the value is not in base64",
+                findings.addFlaw(key, null, new ImportError(row.line(), 1, "the value is not in base64",
                         "values as consul kv export writes them"));
             } catch (MalformedEntryException e) {
                 findings.addFlaw(key, null, e.flaw());
@@ -85,7 +85,7 @@ final class ConsulReader {
         DocumentFile file = DocumentFile.of(path.substring(path.lastIndexOf('/') + 1)).orElse(null);
         if (slash < 0) {
             if (file == null) {
-                findings.addFlaw(key, null, ImportFlaw.of("belongs to no application",
+                findings.addFlaw(key, null, ImportError.of("belongs to no application",
                         "application/property, application/data or a file with the extension of a document"));
             } else {
                 findings.add(key, options.keepExtensions() ? path : file.stem(), text.charset(),
@@ -99,7 +99,7 @@ final class ConsulReader {
             addDocument(key, application, text);
         } else if (options.dataKey() == null && isDocument(file != null, text.text())) {
             // As a property it would be lost to whoever reads the document.
-            findings.addFlaw(key, null, ImportFlaw.of("looks like a document, but has the key of a property",
+            findings.addFlaw(key, null, ImportError.of("looks like a document, but has the key of a property",
                     "prefix or dataKey to say where documents are; dataKey=data if this is a property"));
         } else {
             properties.computeIfAbsent(application, _ -> new TreeMap<>()).put(rest.replace('/', '.'), text.text());
@@ -117,7 +117,7 @@ final class ConsulReader {
         DocumentFormat said = options.format();
         DocumentFormat format = said == null ? UnnamedFormat.of(text.text()) : said;
         if (format == null) {
-            findings.addFlaw(key, application, ImportFlaw.of("may be YAML or properties",
+            findings.addFlaw(key, application, ImportError.of("may be YAML or properties",
                     "format to be said, as in spring.cloud.consul.config.format"));
             return;
         }

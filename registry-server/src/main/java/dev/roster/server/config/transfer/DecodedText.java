@@ -112,7 +112,7 @@ record DecodedText(String text, Charset charset) {
                 return new DecodedText(text, said);
             }
         }
-        throw new MalformedEntryException(ImportFlaw.of("has zero bytes, as text in UTF-16 without a byte-order mark",
+        throw new MalformedEntryException(ImportError.of("has zero bytes, as text in UTF-16 without a byte-order mark",
                 "text in UTF-8, or its encoding to be said, such as encoding=UTF-16LE"));
     }
 
@@ -167,6 +167,6 @@ record DecodedText(String text, Charset charset) {
                 ? ": found the byte " + "%02X".formatted(Byte.toUnsignedInt(input.get()))
                 : "";
         return new MalformedEntryException(
-                new ImportFlaw(line, column, "is not " + charset.name() + found, EXPECTED));
+                new ImportError(line, column, "is not " + charset.name() + found, EXPECTED));
     }
 }

@@ -47,7 +47,7 @@ final class Findings {
             DecodedText text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, encoding);
             add(entry.place(), name, text.charset(), reading.apply(text.text()));
         } catch (InvalidArgumentException e) {
-            addFlaw(entry.place(), name, ImportFlaw.of("has the " + e.field() + " " + e.value(), e.expected()));
+            addFlaw(entry.place(), name, ImportError.of("has the " + e.field() + " " + e.value(), e.expected()));
         } catch (MalformedEntryException e) {
             addFlaw(entry.place(), name, e.flaw());
         }
@@ -68,7 +68,7 @@ final class Findings {
                     charset == null ? null : charset.name(), found.takenFor());
             Candidate other = candidates.putIfAbsent(candidate.name(), candidate);
             if (other != null) {
-                addFlaw(entry, name, ImportFlaw.of("has the name of " + other.entry(),
+                addFlaw(entry, name, ImportError.of("has the name of " + other.entry(),
                         "each item once: rename one, or say keepExtensions if only the extensions differ"));
                 return;
             }
@@ -77,16 +77,16 @@ final class Findings {
                         "at most as many");
             }
         } catch (InvalidDocumentException e) {
-            addFlaw(entry, name, new ImportFlaw(e.flaw().line(), e.flaw().column(), e.flaw().problem(),
+            addFlaw(entry, name, new ImportError(e.flaw().line(), e.flaw().column(), e.flaw().problem(),
                     e.flaw().expected()));
         } catch (InvalidArgumentException e) {
-            addFlaw(entry, name, ImportFlaw.of("has " + (e.field().equals("item") ? "the name " : "") + e.value(),
+            addFlaw(entry, name, ImportError.of("has " + (e.field().equals("item") ? "the name " : "") + e.value(),
                     e.expected()));
         }
     }
 
     /** Adds an entry that cannot be imported. */
-    void addFlaw(String entry, @Nullable String name, ImportFlaw flaw) {
+    void addFlaw(String entry, @Nullable String name, ImportError flaw) {
         rest.add(new ImportedItem(entry, name, Outcome.MALFORMED, null, null, null, null, flaw));
     }
 

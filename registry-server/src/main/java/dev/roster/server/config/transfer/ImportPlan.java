@@ -13,9 +13,9 @@ import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.config.spring.Surprises;
+import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.config.transfer.ImportOptions.ConflictChoice;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
@@ -63,7 +63,7 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
 
         /** What the entry was taken for, and what applications take otherwise in it than it looks. */
         private String takenFor() {
-            List<DocumentFlaw> hints = Surprises.of(candidate.publication().format(),
+            List<DocumentError> hints = LintWarnings.of(candidate.publication().format(),
                     candidate.publication().content());
             return candidate.takenFor() + hints.stream()
                     .map(hint -> "; line " + hint.line() + ", column " + hint.column() + ": " + hint.problem())

@@ -44,7 +44,7 @@ public record ImportReport(NamespaceName namespace, ImportSource source, String 
      * @param flaw why it is malformed, otherwise null
      */
     public record ImportedItem(String entry, @Nullable String name, Outcome outcome, @Nullable DocumentFormat format,
-            @Nullable String encoding, @Nullable String takenFor, @Nullable Long version, @Nullable ImportFlaw flaw) {
+            @Nullable String encoding, @Nullable String takenFor, @Nullable Long version, @Nullable ImportError flaw) {
 
         /** What becomes of an entry. */
         public enum Outcome {

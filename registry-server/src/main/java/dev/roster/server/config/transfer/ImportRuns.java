@@ -4,8 +4,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.transfer.ImportException.ImportBusyException;
 import dev.roster.server.config.transfer.ImportException.ImportNotFoundException;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun.Phase;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -85,7 +85,7 @@ public final class ImportRuns {
     public ImportRun get(Caller caller, String name) {
         synchronized (runs) {
             ImportRun run = runs.get(name);
-            if (run == null || !(run.by().equals(caller.name()) || caller.may(Role.READER, Place.EVERYWHERE))) {
+            if (run == null || !(run.by().equals(caller.name()) || caller.may(Role.READER, AccessScope.EVERYWHERE))) {
                 throw new ImportNotFoundException(name);
             }
             return run;

@@ -4,15 +4,15 @@ package dev.roster.server.config.transfer;
 final class MalformedEntryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient ImportFlaw flaw;
+    private final transient ImportError flaw;
 
-    MalformedEntryException(ImportFlaw flaw) {
+    MalformedEntryException(ImportError flaw) {
         super(flaw.problem() + ", expected " + flaw.expected());
         this.flaw = flaw;
     }
 
     /** Returns what is wrong with it. */
-    ImportFlaw flaw() {
+    ImportError flaw() {
         return flaw;
     }
 }

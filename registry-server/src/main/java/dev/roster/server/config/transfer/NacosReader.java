@@ -55,12 +55,12 @@ final class NacosReader implements SourceReader {
                 add(entry, Objects.requireNonNullElse(description, Map.of()), options, findings);
             } else {
                 findings.addFlaw(entry.place(), null,
-                        ImportFlaw.of("is not described", "an entry for it in " + DESCRIPTION));
+                        ImportError.of("is not described", "an entry for it in " + DESCRIPTION));
             }
         }
         described.keySet().stream().sorted().forEach(
                 path -> findings.addFlaw(path, null,
-                        ImportFlaw.of("is described, but missing", "a file of that path")));
+                        ImportError.of("is described, but missing", "a file of that path")));
     }
 
     /** What is in no group cannot be a configuration of Nacos; what looks like one is not passed over. */
@@ -68,7 +68,7 @@ final class NacosReader implements SourceReader {
         if (entry.isHidden() || DocumentFile.of(entry.name()).isEmpty()) {
             findings.ignore(entry.place(), "in no group, and no document by its name");
         } else {
-            findings.addFlaw(entry.place(), null, ImportFlaw.of("is in no group",
+            findings.addFlaw(entry.place(), null, ImportError.of("is in no group",
                     "a path of group/dataId, or source=files if this is no export of Nacos"));
         }
     }
@@ -93,7 +93,7 @@ final class NacosReader implements SourceReader {
         try {
             name = new NacosName(entry.folder(), entry.name());
         } catch (InvalidArgumentException e) {
-            findings.addFlaw(entry.place(), null, ImportFlaw.of("has the name " + e.value(), e.expected()));
+            findings.addFlaw(entry.place(), null, ImportError.of("has the name " + e.value(), e.expected()));
             return;
         }
         Optional<NacosType> said = NacosType.find(description.getOrDefault("type", ""), name)

@@ -38,14 +38,14 @@ final class RosterReader implements SourceReader {
                 findings.ignore(entry.place(), entry.path().equals(DESCRIPTION) ? "describes others" : "hidden");
             } else if (description == null) {
                 findings.addFlaw(entry.place(), null,
-                        ImportFlaw.of("is not described", "an entry for it in " + DESCRIPTION));
+                        ImportError.of("is not described", "an entry for it in " + DESCRIPTION));
             } else {
                 add(entry, description, findings);
             }
         }
         described.keySet().stream().sorted().forEach(
                 path -> findings.addFlaw(path, null,
-                        ImportFlaw.of("is described, but missing", "a file of that path")));
+                        ImportError.of("is described, but missing", "a file of that path")));
     }
 
     private static void checkVersion(ArchiveEntry entry) {
@@ -63,7 +63,7 @@ final class RosterReader implements SourceReader {
                 .filter(one -> one.name().equals(said.toUpperCase(Locale.ROOT))).findFirst();
         if (format.isEmpty()) {
             findings.addFlaw(entry.place(), name,
-                    ImportFlaw.of("has the format " + said, "one of yaml, properties, json, toml, xml, text"));
+                    ImportError.of("has the format " + said, "one of yaml, properties, json, toml, xml, text"));
             return;
         }
         findings.addFile(entry, name,

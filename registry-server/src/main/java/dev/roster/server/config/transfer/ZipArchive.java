@@ -106,7 +106,7 @@ final class ZipArchive {
 
     /** Which of both is meant nobody can say. */
     private static ArchiveEntry twice(ArchiveEntry entry) {
-        return entry.with(ImportFlaw.of("is in the archive twice", "each path once"));
+        return entry.with(ImportError.of("is in the archive twice", "each path once"));
     }
 
     /** Finds the end record, behind which there may be a comment. */
@@ -124,8 +124,8 @@ final class ZipArchive {
 
     private ArchiveEntry entry(int at) {
         String path = names.path(bytes, at, CENTRAL_BYTES);
-        ImportFlaw flaw = ArchivePath.flaw(path);
-        ImportFlaw kind = kindFlaw(at);
+        ImportError flaw = ArchivePath.flaw(path);
+        ImportError kind = kindFlaw(at);
         Entry entry = new Entry(u16(at + 10), bytes.getInt(at + 16), u32(at + 20), u32(at + 24),
                 bytes.getInt(at + 42));
         ArchiveEntry.Content content = most -> {
@@ -138,18 +138,18 @@ final class ZipArchive {
     }
 
     /** Returns why an entry is no plain file, null if it is one. */
-    private @Nullable ImportFlaw kindFlaw(int at) {
+    private @Nullable ImportError kindFlaw(int at) {
         if ((u16(at + 8) & ENCRYPTED) != 0) {
-            return ImportFlaw.of("is encrypted", "a file that is not");
+            return ImportError.of("is encrypted", "a file that is not");
         }
         int system = u16(at + 4) >> 8;
         int type = system == UNIX || system == OS_X ? u16(at + 40) & TYPE_MASK : 0;
         if (type == TYPE_LINK) {
-            return ImportFlaw.of("is a symbolic link", "a copy of the file that it leads to");
+            return ImportError.of("is a symbolic link", "a copy of the file that it leads to");
         }
         return type == 0 || type == TYPE_FILE || type == TYPE_FOLDER
                 ? null
-                : ImportFlaw.of("is a device, pipe or socket", "a file");
+                : ImportError.of("is a device, pipe or socket", "a file");
     }
 
     private byte[] unpack(Entry entry, int most) {
@@ -212,7 +212,7 @@ final class ZipArchive {
     }
 
     private static MalformedEntryException malformed(String problem, String expected) {
-        return new MalformedEntryException(ImportFlaw.of(problem, expected));
+        return new MalformedEntryException(ImportError.of(problem, expected));
     }
 
     private int u16(int at) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  * !idle/PATH              for each container and each znode with a time to live
  * !journal                the events of the transaction that wrote it; read from the history
  * !lease/ID               the hash of a session's password, on its lease; written again by each connection
- * !line/WRITER            see WriterLine
+ * !line/WRITER            see FairWriteLock
  * !parts/                 see LargeTxn
  * </pre>
  */

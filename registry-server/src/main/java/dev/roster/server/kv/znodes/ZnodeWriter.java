@@ -1,8 +1,8 @@
 package dev.roster.server.kv.znodes;
 
+import dev.roster.server.kv.FairWriteLock;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Steps;
-import dev.roster.server.kv.WriterLine;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.KeyRange;
@@ -42,7 +42,7 @@ final class ZnodeWriter {
     private final Store store;
     private final Layout layout;
     private final KeyQuota quota;
-    private final WriterLine line;
+    private final FairWriteLock line;
     private final LargeTxn txns;
     private final Executor executor;
     private final Counter conflicts;
@@ -76,7 +76,7 @@ final class ZnodeWriter {
         this.store = parts.store();
         this.layout = layout;
         this.quota = parts.quota();
-        this.line = new WriterLine(store, KeyRange.prefix(layout.tree.own("line/")), parts.random().getAsLong());
+        this.line = new FairWriteLock(store, KeyRange.prefix(layout.tree.own("line/")), parts.random().getAsLong());
         this.txns = new LargeTxn(store, parts.random(), layout.tree.own("parts/").utf8());
         this.executor = parts.executor();
         this.conflicts = Counter.builder("roster.zookeeper.conflicts")

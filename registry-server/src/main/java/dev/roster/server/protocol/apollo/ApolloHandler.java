@@ -1,21 +1,21 @@
 package dev.roster.server.protocol.apollo;
 
+import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.config.apollo.AccessKeys.AccessKey;
 import dev.roster.server.config.apollo.ApolloClient;
 import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.apollo.ApolloConfigs.Config;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.transfer.PropertiesText;
-import dev.roster.server.heavy.HeavyWork;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.web.CallerQuota;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +41,12 @@ public final class ApolloHandler implements HttpHandler {
     /** Longer documents wait for their turn to be taken apart. */
     private static final int MAX_LIGHT_CHARACTERS = 64 * 1024;
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final Signatures signatures;
     private final ApolloConfigs configs;
     private final Notifications notifications;
     private final Supplier<Map<String, String>> memberUrls;
-    private final HeavyWork heavy;
+    private final FairCpuExecutor heavy;
 
     record ServiceResponse(String appName, String instanceId, String homepageUrl) {}
 
@@ -79,8 +79,8 @@ public final class ApolloHandler implements HttpHandler {
      *
      * @param memberUrls where clients reach the members, by id; may wait
      */
-    public ApolloHandler(Gate gate, Signatures signatures, ApolloConfigs configs, Notifications notifications,
-            Supplier<Map<String, String>> memberUrls, HeavyWork heavy) {
+    public ApolloHandler(CallPipeline gate, Signatures signatures, ApolloConfigs configs, Notifications notifications,
+            Supplier<Map<String, String>> memberUrls, FairCpuExecutor heavy) {
         this.gate = gate;
         this.signatures = signatures;
         this.configs = configs;

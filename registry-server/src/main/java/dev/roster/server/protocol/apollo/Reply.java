@@ -2,8 +2,8 @@ package dev.roster.server.protocol.apollo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.port.HttpExchange;
-import dev.roster.server.web.ProblemReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.roster.server.protocol.config;
 
 import dev.roster.server.config.effective.EnvironmentQuery;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Operation;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

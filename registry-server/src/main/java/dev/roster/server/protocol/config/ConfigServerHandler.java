@@ -2,18 +2,18 @@ package dev.roster.server.protocol.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
-import dev.roster.server.protocol.config.Answers.Answer;
+import dev.roster.server.protocol.config.ResponseCache.Answer;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,8 +40,8 @@ public final class ConfigServerHandler implements HttpHandler {
     private static final Operation HEALTH = Operation.read("health").open();
     private static final Pattern WITH_KEY = Pattern.compile("/(encrypt|decrypt)/[^/]+/[^/]+");
 
-    private final Gate gate;
-    private final Answers answers;
+    private final CallPipeline gate;
+    private final ResponseCache answers;
     private final @Nullable CipherKey key;
     private final InstantSource clock;
 
@@ -58,7 +58,7 @@ public final class ConfigServerHandler implements HttpHandler {
      *
      * @param key null if none is set
      */
-    public ConfigServerHandler(Gate gate, Answers answers, @Nullable CipherKey key, InstantSource clock) {
+    public ConfigServerHandler(CallPipeline gate, ResponseCache answers, @Nullable CipherKey key, InstantSource clock) {
         this.gate = gate;
         this.answers = answers;
         this.key = key;

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.config;
 
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import java.util.Map;
 
 /**

@@ -1,10 +1,10 @@
 package dev.roster.server.protocol.consul;
 
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
-import dev.roster.server.web.ProblemTable;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.CallPipeline;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -31,7 +31,7 @@ public final class ConsulError extends RuntimeException {
     }
 
     /** Returns what a client is told of any failure. */
-    static Reply replyTo(Throwable failure, Gate gate) {
+    static Reply replyTo(Throwable failure, CallPipeline gate) {
         if (ProblemTable.unwrap(failure) instanceof ConsulError error) {
             return Reply.text(error.status, String.valueOf(error.getMessage()));
         }

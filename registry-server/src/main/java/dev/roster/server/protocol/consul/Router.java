@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.consul;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.HttpExchange;
@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 /** Takes requests through the gate to their endpoints, and sends what comes of them. It reads the parameters that all have. */
 public final class Router {
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final String datacenter;
 
     /** Makes it for the one datacenter that there is. */
-    public Router(Gate gate, String datacenter) {
+    public Router(CallPipeline gate, String datacenter) {
         this.gate = gate;
         this.datacenter = datacenter;
     }

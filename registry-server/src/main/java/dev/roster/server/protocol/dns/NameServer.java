@@ -32,7 +32,7 @@ public final class NameServer {
 
     private final Zone zone;
     private final Forwarders forwarders;
-    private final Askers askers;
+    private final DnsClientLimits askers;
     private final Consumer<Throwable> failures;
     private final MeterRegistry meters;
     private final Map<Series, Counter> counters = new ConcurrentHashMap<>();
@@ -44,7 +44,7 @@ public final class NameServer {
      *
      * @param failures is told why a query has got {@code SERVFAIL} from the zone
      */
-    public NameServer(Zone zone, Forwarders forwarders, Askers askers, Consumer<Throwable> failures,
+    public NameServer(Zone zone, Forwarders forwarders, DnsClientLimits askers, Consumer<Throwable> failures,
             MeterRegistry meters) {
         this.zone = zone;
         this.forwarders = forwarders;

@@ -2,8 +2,8 @@ package dev.roster.server.protocol.dns;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.index.IndexedService;
 import java.util.List;
@@ -37,7 +37,8 @@ final class Pools {
         }
         return tagged.pools.computeIfAbsent(tag, _ -> Pool.of(service.callable().stream()
                 .filter(instance -> !onlyPassing || instance.status() == InstanceStatus.UP)
-                .filter(instance -> tag.isEmpty() || Declared.tagsOf(instance).stream().anyMatch(tag::equalsIgnoreCase))
+                .filter(instance -> tag.isEmpty()
+                        || ForeignRegistration.tagsOf(instance).stream().anyMatch(tag::equalsIgnoreCase))
                 .toList()));
     }
 }

@@ -6,9 +6,9 @@ import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Members.MemberChangeRefusedException;
 import dev.roster.server.protocol.ClientUrls;
 import dev.roster.server.protocol.etcd.AdminException.Reason;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.net.URL;
 import java.util.Comparator;
@@ -71,7 +71,7 @@ public final class EtcdMembers {
 
     /** Returns why no member is added: etcd's request has addresses alone, and Roster knows members by name. */
     public AdminException refusalToAdd(Caller caller, List<String> peerUrls) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return flawOf(peerUrls).orElseGet(() -> AdminException
                 .unsupported(
                         "a member is added by its name, which etcd's clients do not send; use 'bin/roster members add NAME'"));
@@ -123,7 +123,7 @@ public final class EtcdMembers {
     }
 
     private ClusterMember toChange(Caller caller, long id, Reason ifUnknown) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return cluster.state().members().stream().filter(member -> Ids.member(member.id()) == id).findFirst()
                 .orElseThrow(() -> new AdminException(ifUnknown));
     }

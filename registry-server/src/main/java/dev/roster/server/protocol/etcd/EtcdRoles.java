@@ -6,15 +6,15 @@ import dev.roster.server.protocol.etcd.AdminException.Reason;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.GroupNotFoundException;
 import dev.roster.server.security.AccessException.HolderNotFoundException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
+import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Group;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.Groups.GroupRights;
-import dev.roster.server.security.Holder;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.User;
@@ -86,7 +86,7 @@ public final class EtcdRoles {
 
     /** Makes a role without permissions. Scripts begin by making {@link #ROOT}, which changes nothing. */
     public void add(Caller caller, String role) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (role.isEmpty()) {
             throw new AdminException(Reason.ROLE_NAME_EMPTY);
         }
@@ -108,7 +108,7 @@ public final class EtcdRoles {
     /** Returns what a role may do to keys, ordered by key; to an admin, and to whoever has it. */
     public List<Permission> permissions(Caller caller, String role) {
         if (role.equals(ROOT)) {
-            caller.require(Role.ADMIN, Place.EVERYWHERE);
+            caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
             return List.of(new Permission(KeyRange.ALL, true));
         }
         GroupRights found = get(caller, role);
@@ -149,7 +149,7 @@ public final class EtcdRoles {
             Stream<Grant> kept = held.stream().filter(grant -> Permission.of(grant).anyMatch(after::contains));
             Stream<Grant> added = after.stream().distinct().filter(one -> !before.contains(one))
                     .map(Permission::toGrant);
-            grants.put(caller, namespace, Holder.ofGroup(group.name()), Stream.concat(kept, added).toList(),
+            grants.put(caller, namespace, Grantee.ofGroup(group.name()), Stream.concat(kept, added).toList(),
                     granted.map(Granted::revision).orElse(0L));
         });
     }
@@ -181,7 +181,7 @@ public final class EtcdRoles {
 
     /** Tries a change of a group, which is given with what it was granted, until nobody overtakes it. */
     private void attempt(Caller caller, String role, BiConsumer<Group, Optional<Granted>> change) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (role.equals(ROOT)) {
             throw new AdminException(Reason.ROOT_NEEDED);
         }
@@ -205,7 +205,7 @@ public final class EtcdRoles {
 
     private boolean isOnKeysAlone(Granted granted) {
         return granted.namespace().equals(namespace)
-                && granted.grants().stream().allMatch(grant -> grant.kind() == Place.Kind.KV);
+                && granted.grants().stream().allMatch(grant -> grant.kind() == AccessScope.Kind.KV);
     }
 
     private GroupRights get(Caller caller, String role) {

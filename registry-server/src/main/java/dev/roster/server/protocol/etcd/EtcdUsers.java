@@ -3,8 +3,8 @@ package dev.roster.server.protocol.etcd;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.protocol.etcd.AdminException.Reason;
 import dev.roster.server.security.AccessException.LastAdminException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.User;
 import dev.roster.server.security.UserName;
@@ -49,7 +49,7 @@ public final class EtcdUsers {
 
     /** Confirms that nobody gets in without credentials, or says which setting lets them. */
     public void enable(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (signIn != SignIn.REQUIRED) {
             throw AdminException.unsupported("authentication is a setting of the server; start the members without "
                     + (isEnabled() ? "roster.protocol.anonymous-role" : "roster.security.enabled=false"));
@@ -58,7 +58,7 @@ public final class EtcdUsers {
 
     /** Confirms that security is switched off, or says how clients get in without credentials. */
     public void disable(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (isEnabled()) {
             throw AdminException.unsupported(
                     "authentication is a setting of the server; roster.protocol.anonymous-role lets in clients without credentials");
@@ -83,7 +83,7 @@ public final class EtcdUsers {
      * @param password null for one who cannot sign in until they get a password
      */
     public void add(Caller caller, String user, @Nullable String password) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (user.isEmpty()) {
             throw new AdminException(Reason.USER_NAME_EMPTY);
         }
@@ -134,7 +134,7 @@ public final class EtcdUsers {
     }
 
     private User toChange(Caller caller, String user) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return get(caller, user);
     }
 

@@ -3,7 +3,9 @@ package dev.roster.server.protocol.eureka;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
@@ -11,8 +13,6 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 /** Eureka's REST API: which call a request is, and its way through the gate. */
 public final class Eureka implements HttpHandler {
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final InstantSource clock;
     private final Registrar registrar;
     private final Reads reads;
@@ -42,27 +42,28 @@ public final class Eureka implements HttpHandler {
     public record Lanes(Executor fullFetches, Executor others) {}
 
     /** Makes the API for the namespace of a gate, which must be that of the index. */
-    public Eureka(Gate gate, ServiceCatalog catalog, RegistryIndex index, ClusterView cluster, Lanes lanes,
+    public Eureka(CallPipeline gate, ServiceCatalog catalog, RegistryIndex index, ClusterView cluster, Lanes lanes,
             InstantSource clock,
             MeterRegistry meters) {
         LongSupplier nanos = meters.config().clock()::monotonicTime;
         this.gate = gate;
         this.clock = clock;
         this.registrar = new Registrar(gate.namespace(), catalog, index);
-        this.reads = new Reads(gate.namespace(), new Answers(index, lanes, nanos), new Pollers(nanos),
+        this.reads = new Reads(gate.namespace(), new ResponseCache(index, lanes, nanos), new Pollers(nanos),
                 () -> cluster.state().isReady(), meters);
         addReads();
         addWrites();
     }
 
     private void addReads() {
-        read("apps", "apps.list", _ -> new Question.Everything());
-        read("apps/delta", "apps.delta", _ -> new Question.Delta());
-        read("apps/*", "apps.get", request -> new Question.App(request.name()));
-        read("apps/*/*", "instance.get", request -> new Question.Instance(request.name(), request.instance().id()));
-        read("instances/*", "instance.get", request -> new Question.Instance(null, request.name()));
-        read("vips/*", "vips.get", request -> new Question.Vip(Detail.VIP, request.name()));
-        read("svips/*", "vips.get", request -> new Question.Vip(Detail.SECURE_VIP, request.name()));
+        read("apps", "apps.list", _ -> new RegistryQuery.Everything());
+        read("apps/delta", "apps.delta", _ -> new RegistryQuery.Delta());
+        read("apps/*", "apps.get", request -> new RegistryQuery.App(request.name()));
+        read("apps/*/*", "instance.get",
+                request -> new RegistryQuery.Instance(request.name(), request.instance().id()));
+        read("instances/*", "instance.get", request -> new RegistryQuery.Instance(null, request.name()));
+        read("vips/*", "vips.get", request -> new RegistryQuery.Vip(Detail.VIP, request.name()));
+        read("svips/*", "vips.get", request -> new RegistryQuery.Vip(Detail.SECURE_VIP, request.name()));
     }
 
     private void addWrites() {
@@ -77,7 +78,7 @@ public final class Eureka implements HttpHandler {
         write("PUT", "apps/*/*/metadata", Operation.write("metadata.put", "instance.change"), this::putMetadata);
     }
 
-    private void read(String shape, String name, Function<Request, Question> question) {
+    private void read(String shape, String name, Function<Request, RegistryQuery> question) {
         add("GET", shape,
                 new Call(Operation.read(name), (caller, request) -> reads.answer(caller, question.apply(request),
                         Document.Format.accepted(request.exchange().header("Accept")))));

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.Traits;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param status what counts after Eureka's override
  * @param details by the labels of {@link Detail}
  */
-record EurekaInstance(Declared declared, Status status, Map<String, String> details) {
+record EurekaInstance(ForeignRegistration declared, Status status, Map<String, String> details) {
 
     static final String PROTOCOL = Protocol.EUREKA.label();
 
@@ -44,7 +44,8 @@ record EurekaInstance(Declared declared, Status status, Map<String, String> deta
     /** Returns what was said of an instance by this protocol; empty if it has registered by another. */
     static Optional<EurekaInstance> of(RegisteredInstance instance) {
         return Optional.ofNullable(instance.origin(PROTOCOL))
-                .map(origin -> new EurekaInstance(Declared.of(instance), Status.saidBy(instance), origin.details()));
+                .map(origin -> new EurekaInstance(ForeignRegistration.of(instance), Status.saidBy(instance),
+                        origin.details()));
     }
 
     /** Returns the alias under which the index finds the instances that have a VIP other than the name of their service. */
@@ -111,7 +112,8 @@ record EurekaInstance(Declared declared, Status status, Map<String, String> deta
 
     Registration registration() {
         Map<String, String> metadata = declared.metadata();
-        Declared tagged = new Declared(declared.service(), declared.id(), declared.host(), declared.port(),
+        ForeignRegistration tagged = new ForeignRegistration(declared.service(), declared.id(), declared.host(),
+                declared.port(),
                 split(metadata.getOrDefault(TAGS, "")).map(String::strip).limit(Traits.MAX_TAGS).toList(), metadata);
         Map<String, String> kept = new HashMap<>(details);
         Detail.STATUS.put(kept, status == Status.UNKNOWN ? status : "");

@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.Origin;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -87,7 +87,7 @@ final class InstanceReader {
         readDataCenter();
         readNumbers();
         return new EurekaInstance(
-                new Declared(service(app), id(host), host, readPorts(), List.of(), metadata(instance)),
+                new ForeignRegistration(service(app), id(host), host, readPorts(), List.of(), metadata(instance)),
                 status("status", Status.UP), details);
     }
 

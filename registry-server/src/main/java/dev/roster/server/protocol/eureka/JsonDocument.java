@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.eureka;
 
-import dev.roster.server.web.ProblemKind;
+import dev.roster.server.problem.ProblemKind;
 import java.io.OutputStream;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;

@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.eureka;
 
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredInstance.StatusSource;
@@ -57,7 +57,7 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
 
     /** Returns what it has said of itself, or would have as a client of Eureka, with what Roster's operators have decided. */
     EurekaInstance shown() {
-        Declared declared = Declared.shown(instance);
+        ForeignRegistration declared = ForeignRegistration.shown(instance);
         Map<String, String> metadata = new HashMap<>(declared.metadata());
         Origin origin = instance.origin(EurekaInstance.PROTOCOL);
         if (origin == null) {

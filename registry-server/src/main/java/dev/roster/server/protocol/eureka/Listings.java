@@ -37,17 +37,17 @@ final class Listings {
     private record Listed(List<Application> applications, List<RegisteredInstance> dependent) {}
 
     /** Returns nothing if there is no such application or instance, or if this member does not know all changes of a delta. */
-    Optional<? extends Listing> find(Question question, RegistrySnapshot snapshot) {
+    Optional<? extends Listing> find(RegistryQuery question, RegistrySnapshot snapshot) {
         return switch (question) {
-            case Question.Everything() ->
+            case RegistryQuery.Everything() ->
                 Optional.of(Applications.of(snapshot.changedAt(), List.copyOf(byName(snapshot.services()).values())));
-            case Question.Delta() -> snapshot.changesWithin(DELTA_WINDOW).map(changes -> delta(snapshot, changes));
-            case Question.App(String name) -> byName(snapshot.named(name)).values().stream().findFirst();
-            case Question.Instance(var app, String id) ->
+            case RegistryQuery.Delta() -> snapshot.changesWithin(DELTA_WINDOW).map(changes -> delta(snapshot, changes));
+            case RegistryQuery.App(String name) -> byName(snapshot.named(name)).values().stream().findFirst();
+            case RegistryQuery.Instance(var app, String id) ->
                 byName(app == null ? snapshot.services() : snapshot.named(app)).values().stream()
                         .flatMap(application -> Stream.ofNullable(application.instances().get(id))).findFirst()
                         .map(Listing.Single::new);
-            case Question.Vip vip -> Optional.of(withVip(snapshot, vip));
+            case RegistryQuery.Vip vip -> Optional.of(withVip(snapshot, vip));
         };
     }
 
@@ -70,7 +70,7 @@ final class Listings {
                 Application.group(changed.sorted(Comparator.comparing(ListedInstance::isGone))));
     }
 
-    private Applications withVip(RegistrySnapshot snapshot, Question.Vip vip) {
+    private Applications withVip(RegistrySnapshot snapshot, RegistryQuery.Vip vip) {
         Stream<String> others = snapshot.withAlias(EurekaInstance.PROTOCOL, EurekaInstance.alias(vip.name())).stream()
                 .map(instance -> instance.key().service().name().value());
         List<IndexedService> services = Stream.concat(Stream.of(vip.name()), others).distinct()

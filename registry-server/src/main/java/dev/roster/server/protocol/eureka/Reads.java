@@ -1,10 +1,10 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemKind;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
@@ -14,13 +14,14 @@ import java.util.function.BooleanSupplier;
 final class Reads {
 
     private final NamespaceName namespace;
-    private final Answers answers;
+    private final ResponseCache answers;
     private final Pollers pollers;
     private final BooleanSupplier ready;
     private final Counter refusedDeltas;
 
     /** @param ready whether this member knows a leader and has caught up */
-    Reads(NamespaceName namespace, Answers answers, Pollers pollers, BooleanSupplier ready, MeterRegistry meters) {
+    Reads(NamespaceName namespace, ResponseCache answers, Pollers pollers, BooleanSupplier ready,
+            MeterRegistry meters) {
         this.namespace = namespace;
         this.answers = answers;
         this.pollers = pollers;
@@ -29,16 +30,17 @@ final class Reads {
                 .description("Polls of Eureka's clients that were told to fetch the whole registry").register(meters);
     }
 
-    CompletableFuture<Reply> answer(Caller caller, Question question, Document.Format format) {
+    CompletableFuture<Reply> answer(Caller caller, RegistryQuery question, Document.Format format) {
         // A client that is refused keeps its copy; one that is shown nothing forgets every instance.
-        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         return switch (question) {
-            case Question.Delta delta -> delta(caller, delta, format);
-            case Question.Everything all -> answers.to(caller, all, format).thenApply(reply -> {
+            case RegistryQuery.Delta delta -> delta(caller, delta, format);
+            case RegistryQuery.Everything all -> answers.to(caller, all, format).thenApply(reply -> {
                 pollers.fetchedAll(caller);
                 return reply;
             });
-            case Question.App _,Question.Instance _,Question.Vip _ -> answers.to(caller, question, format);
+            case RegistryQuery.App _,RegistryQuery.Instance _,RegistryQuery.Vip _ ->
+                answers.to(caller, question, format);
         };
     }
 
@@ -46,7 +48,7 @@ final class Reads {
      * A client stays with a member for as long as it answers. One that is cut off would say that nothing changes, so it sends clients on.
      * They have a copy to live by; applications that start have none, which is why all other reads are answered without a leader.
      */
-    private CompletableFuture<Reply> delta(Caller caller, Question.Delta delta, Document.Format format) {
+    private CompletableFuture<Reply> delta(Caller caller, RegistryQuery.Delta delta, Document.Format format) {
         if (!ready.getAsBoolean()) {
             throw Reply.refusal(ProblemKind.NO_LEADER, "This member may have missed changes; ask another one");
         }

@@ -1,8 +1,9 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
@@ -11,10 +12,9 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemKind;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +43,7 @@ final class Registrar {
     }
 
     void register(Caller caller, EurekaInstance arriving) {
-        Declared declared = arriving.declared();
+        ForeignRegistration declared = arriving.declared();
         InstanceKey key = declared.key(namespace);
         caller.require(Role.APPLICATION, key.service().place());
         // Clients look instances up by VIP, so who names one gets the traffic of that service.
@@ -89,7 +89,7 @@ final class Registrar {
 
     private boolean change(Caller caller, Name name, Predicate<RegisteredInstance> meant,
             Consumer<InstanceKey> action) {
-        caller.requireSomewhere(Role.APPLICATION, namespace, Place.Kind.SERVICES);
+        caller.requireSomewhere(Role.APPLICATION, namespace, AccessScope.Kind.SERVICES);
         Optional<InstanceKey> key = named(index.current(caller), name).filter(meant).findFirst()
                 .or(() -> named(index.linearizable(caller), name).filter(meant).findFirst())
                 .map(RegisteredInstance::key);

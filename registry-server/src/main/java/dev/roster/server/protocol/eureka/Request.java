@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.protocol.port.HttpExchange;
-import dev.roster.server.web.ProblemKind;
 import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.List;

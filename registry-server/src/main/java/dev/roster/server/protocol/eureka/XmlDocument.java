@@ -2,7 +2,7 @@ package dev.roster.server.protocol.eureka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.roster.server.web.ProblemKind;
+import dev.roster.server.problem.ProblemKind;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

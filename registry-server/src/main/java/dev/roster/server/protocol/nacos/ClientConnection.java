@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.nacos;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.port.Connection;
@@ -39,7 +39,7 @@ public final class ClientConnection {
 
     private final String id;
     private final Map<String, String> labels;
-    private final Gate gate;
+    private final CallPipeline gate;
     private final ServerCall<byte[], byte[]> stream;
     private final Peer peer;
     private final Pushes pushes;
@@ -58,7 +58,7 @@ public final class ClientConnection {
 
     private record Bound(String name, @Nullable TokenId token, Rights rights, SecretsRight secrets) {}
 
-    ClientConnection(String id, Map<String, String> labels, Gate gate, ServerCall<byte[], byte[]> stream) {
+    ClientConnection(String id, Map<String, String> labels, CallPipeline gate, ServerCall<byte[], byte[]> stream) {
         this.id = id;
         this.labels = Map.copyOf(labels);
         this.gate = gate;

@@ -3,12 +3,12 @@ package dev.roster.server.protocol.nacos;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.port.Connection;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -71,7 +71,7 @@ public final class GrpcServices {
     static final MethodDescriptor<byte[], byte[]> STREAM = method("BiRequestStream/requestBiStream",
             MethodType.BIDI_STREAMING);
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final Tenants tenants;
     private final BooleanSupplier caughtUp;
     private final RandomGenerator random;
@@ -85,7 +85,7 @@ public final class GrpcServices {
      * @param caughtUp whether the replica has been complete once since the start
      * @param random draws the ids of connections; must not repeat itself between members or after a restart
      */
-    public GrpcServices(Gate gate, Tenants tenants, List<Calls> parts, BooleanSupplier caughtUp,
+    public GrpcServices(CallPipeline gate, Tenants tenants, List<Calls> parts, BooleanSupplier caughtUp,
             RandomGenerator random) {
         this.gate = gate;
         this.tenants = tenants;

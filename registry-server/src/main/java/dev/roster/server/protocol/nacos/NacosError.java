@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.nacos;
 
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
-import dev.roster.server.web.ProblemTable;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
 import java.time.Duration;
 import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;

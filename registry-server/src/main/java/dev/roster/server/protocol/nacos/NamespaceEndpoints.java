@@ -2,12 +2,12 @@ package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.Namespaces;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

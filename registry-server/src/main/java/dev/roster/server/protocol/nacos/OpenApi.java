@@ -2,7 +2,7 @@ package dev.roster.server.protocol.nacos;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
@@ -20,12 +20,12 @@ public final class OpenApi implements HttpHandler {
     /** What all paths begin with. */
     public static final String ROOT = "/nacos";
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final Tenants tenants;
     private final Map<String, Call<Reply>> calls;
 
     /** Makes it. */
-    public OpenApi(Gate gate, Tenants tenants, List<Calls> parts) {
+    public OpenApi(CallPipeline gate, Tenants tenants, List<Calls> parts) {
         this.gate = gate;
         this.tenants = tenants;
         this.calls = parts.stream().flatMap(part -> part.endpoints().stream())

@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.Caller;
@@ -24,7 +24,7 @@ public final class Request {
 
     private final Fields fields;
     private final String tenant;
-    private final Gate.Scope scope;
+    private final CallPipeline.Scope scope;
     private final Source source;
 
     /** What the transport knows of a request. */
@@ -71,12 +71,12 @@ public final class Request {
         return Objects.requireNonNull(source.connection, "the request came by HTTP");
     }
 
-    <A> CompletableFuture<A> pass(Gate gate, Operation operation, Function<Caller, CompletableFuture<A>> work) {
+    <A> CompletableFuture<A> pass(CallPipeline gate, Operation operation, Function<Caller, CompletableFuture<A>> work) {
         return gate.callIn(scope, operation, source.peer, source.credentials, this::target, work);
     }
 
     /** Keeps nothing of the request but its credentials, since the call may last for days. */
-    CompletableFuture<Void> stay(Gate gate, Operation operation) {
+    CompletableFuture<Void> stay(CallPipeline gate, Operation operation) {
         return gate.callIn(scope, operation, source.peer, source.credentials, Map::of, _ -> new CompletableFuture<>());
     }
 

@@ -2,14 +2,14 @@ package dev.roster.server.protocol.nacos;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Tickets;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class ServerCalls implements Calls {
             case PASSWORD, CERTIFICATE -> tickets.issue(caller);
         };
         return Reply.json(Json.object().put("accessToken", token).put("tokenTtl", LOGIN_AGAIN_SECONDS)
-                .put("globalAdmin", caller.may(Role.ADMIN, Place.EVERYWHERE)).put("username", caller.name()))
+                .put("globalAdmin", caller.may(Role.ADMIN, AccessScope.EVERYWHERE)).put("username", caller.name()))
                 .withHeader("Cache-Control", "no-store");
     }
 

@@ -2,7 +2,7 @@ package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.registry.ForeignNames;
 import java.util.List;
 import java.util.Set;
@@ -52,8 +52,8 @@ public final class Tenants {
         return namespace.equals(home) ? PUBLIC : namespace.value();
     }
 
-    Gate.Scope scope(String tenant) {
+    CallPipeline.Scope scope(String tenant) {
         NamespaceName namespace = namespace(tenant);
-        return new Gate.Scope(namespace, anonymous.contains(namespace));
+        return new CallPipeline.Scope(namespace, anonymous.contains(namespace));
     }
 }

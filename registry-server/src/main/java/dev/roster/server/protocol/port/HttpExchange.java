@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.admission.AuthorizationHeader;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.web.AuthorizationHeader;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;

@@ -9,13 +9,13 @@ import dev.roster.server.kv.znodes.Sessions.Ticket;
 import dev.roster.server.kv.znodes.Watcher;
 import dev.roster.server.kv.znodes.ZnodeException;
 import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Peer;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemTable;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ final class Client {
     private final ZooKeeperEdge edge;
     private final Sessions sessions;
     private final Peer peer;
-    private final Conversation conversation;
+    private final RequestSequencer conversation;
     private Ticket ticket = NO_TICKET;
     private Duration timeout = Duration.ZERO;
     private @Nullable Held held;
@@ -60,7 +60,7 @@ final class Client {
 
     private record Held(Session session, Watcher watcher, Renewal renewal) {}
 
-    Client(ZooKeeperEdge edge, Peer peer, Conversation conversation) {
+    Client(ZooKeeperEdge edge, Peer peer, RequestSequencer conversation) {
         this.edge = edge;
         this.sessions = edge.znodes().sessions();
         this.peer = peer;
@@ -83,7 +83,7 @@ final class Client {
     }
 
     private CompletableFuture<Ticket> open(Caller caller, Ticket shown) {
-        boolean isLetIn = caller.rights().allowSomewhere(Tree.READ, edge.gate().namespace(), Place.Kind.KV);
+        boolean isLetIn = caller.rights().allowSomewhere(Tree.READ, edge.gate().namespace(), AccessScope.Kind.KV);
         if (isLetIn) {
             bePresent();
         }
@@ -167,7 +167,7 @@ final class Client {
         return new Request(OpCode.AUTH, List.of(), shown, access -> {
             edge.znodes().tree().requireSomewhere(access.caller(), Tree.READ);
             if (asSuper) {
-                access.caller().require(Role.ADMIN, Place.of(edge.gate().namespace()));
+                access.caller().require(Role.ADMIN, AccessScope.of(edge.gate().namespace()));
             }
             // After a reconnect Java's client repeats its sign-ins in reverse order, which must come to the same.
             if (asSuper || !isSuper) {

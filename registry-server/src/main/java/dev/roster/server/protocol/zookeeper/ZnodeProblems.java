@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.kv.znodes.ZnodeException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
 /** Names the refusals of znodes in metrics and in the audit log. */

@@ -2,7 +2,7 @@ package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.znodes.Znodes;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Frames;
 import dev.roster.server.protocol.port.Routes;
@@ -16,7 +16,8 @@ import java.util.function.LongSupplier;
  * @param maxTimeout longest one
  * @param nanos a clock that never jumps
  */
-public record ZooKeeperEdge(Gate gate, Znodes znodes, ClusterView cluster, Duration minTimeout, Duration maxTimeout,
+public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, ClusterView cluster, Duration minTimeout,
+        Duration maxTimeout,
         LongSupplier nanos) {
 
     /** ZooKeeper's {@code jute.maxbuffer}, unless it is told otherwise. */
@@ -29,7 +30,7 @@ public record ZooKeeperEdge(Gate gate, Znodes znodes, ClusterView cluster, Durat
     public Routes routes() {
         return new Routes(Protocol.ZOOKEEPER,
                 new Frames(Integer.BYTES, MAX_MESSAGE_BYTES, maxTimeout,
-                        connection -> new Conversation(this, connection), null, WINDOW, true));
+                        connection -> new RequestSequencer(this, connection), null, WINDOW, true));
     }
 
     Duration negotiate(int wantedMillis) {

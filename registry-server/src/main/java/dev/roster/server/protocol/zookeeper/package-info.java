@@ -1,5 +1,5 @@
 /**
- * ZooKeeper's protocol, for clients of 3.4 to 3.9. A {@code Conversation} keeps the order of a connection, its {@code Client} knows who
+ * ZooKeeper's protocol, for clients of 3.4 to 3.9. A {@code RequestSequencer} keeps the order of a connection, its {@code Client} knows who
  * speaks, and {@code Requests} and {@code Writes} say what each message means. The tree is in {@code kv.znodes}.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package dev.roster.server.registry.index;
 
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
@@ -171,6 +171,6 @@ final class IndexWriter {
     }
 
     private static Stream<String> tagsOf(@Nullable RegisteredInstance instance) {
-        return instance == null ? Stream.empty() : Declared.tagsOf(instance).stream();
+        return instance == null ? Stream.empty() : ForeignRegistration.tagsOf(instance).stream();
     }
 }

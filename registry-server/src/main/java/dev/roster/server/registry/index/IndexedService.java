@@ -1,6 +1,6 @@
 package dev.roster.server.registry.index;
 
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.Protection;
 import dev.roster.server.registry.RegisteredInstance;
@@ -108,7 +108,7 @@ public final class IndexedService {
             return before;
         }
         TreePMap<String, Integer> counts = before;
-        for (String tag : Declared.tagsOf(instance)) {
+        for (String tag : ForeignRegistration.tagsOf(instance)) {
             int count = counts.getOrDefault(tag, 0) + step;
             counts = count == 0 ? counts.minus(tag) : counts.plus(tag, count);
         }

@@ -5,9 +5,9 @@ import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
-import dev.roster.server.security.Place.Kind;
 import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class RegistrySnapshot {
     RegistrySnapshot(IndexState state, NamespaceName namespace, Caller caller, long takenAtNanos) {
         this.state = state;
         this.caller = caller;
-        this.showsAll = caller.may(Role.READER, Place.every(Kind.SERVICES, namespace));
+        this.showsAll = caller.may(Role.READER, AccessScope.every(Kind.SERVICES, namespace));
         this.takenAtNanos = takenAtNanos;
     }
 

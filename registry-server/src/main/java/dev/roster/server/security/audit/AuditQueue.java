@@ -1,8 +1,8 @@
 package dev.roster.server.security.audit;
 
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditSink;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
@@ -70,7 +70,9 @@ public final class AuditQueue implements AuditSink {
     public void add(Deed deed) {
         Caller caller = deed.caller();
         AuditEntry entry = writer.entry(deed);
-        int room = caller != null && caller.may(Role.ADMIN, Place.EVERYWHERE) ? MAX_WAITING : MAX_WAITING - RESERVED;
+        int room = caller != null && caller.may(Role.ADMIN, AccessScope.EVERYWHERE)
+                ? MAX_WAITING
+                : MAX_WAITING - RESERVED;
         synchronized (waiting) {
             if (waiting.size() >= room || (caller == null && isTooOften())) {
                 omitted++;

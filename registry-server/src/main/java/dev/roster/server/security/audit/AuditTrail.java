@@ -1,8 +1,8 @@
 package dev.roster.server.security.audit;
 
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditSealer.AuditMark;
 import dev.roster.server.store.Key;
@@ -43,7 +43,7 @@ public final class AuditTrail {
      * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
      */
     public AuditPage list(Caller caller, AuditQuery query, int limit, @Nullable Long revision, @Nullable Long before) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = revision == null ? store.view() : store.viewAt(new Revision(revision));
         long end = before == null ? mark(view, AuditKeys.HEAD, AuditMark.START).number() : before - 1;
         long first = mark(view, AuditKeys.ANCHOR, AuditMark.START).number() + 1;
@@ -68,7 +68,7 @@ public final class AuditTrail {
 
     /** Follows the chain from its first entry to its last, and tells the first that does not fit. */
     public AuditVerdict verify(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = store.view();
         ChainCheck check = new ChainCheck(mark(view, AuditKeys.ANCHOR, AuditMark.START));
         KeyRange range = AuditKeys.ENTRIES;

@@ -5,9 +5,9 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditSink.Deed;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.TokenId;
 import dev.roster.server.store.DataVersion;
-import dev.roster.server.security.Voucher;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Value;
@@ -15,8 +15,8 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes entries of what happens now on this member. May be used by any thread. */
@@ -66,7 +66,7 @@ public final class AuditWriter implements AuditStamp {
 
     /** Says among the targets, before their own names, who has vouched for the caller. */
     private static Map<String, String> withProvider(Map<String, String> target, @Nullable Caller caller) {
-        Voucher voucher = caller == null ? null : caller.voucher();
+        ExternalIdentity voucher = caller == null ? null : caller.voucher();
         if (voucher == null) {
             return target;
         }

@@ -69,8 +69,8 @@ public final class AtomixReplicator implements Replicator {
     private final Proposer proposer;
     private final ReadIndex readIndex;
     private final ReadBarrier reads;
-    private final Silence silence;
-    private final LeaseWarden warden;
+    private final LeaseGracePeriod silence;
+    private final LeaseExpirer warden;
     private final KeepAliveRelay keepAlives;
     private final ExpiryRelay expiry;
     private final MembershipRelay members;
@@ -116,8 +116,8 @@ public final class AtomixReplicator implements Replicator {
         this.readIndex = node.newReadIndex();
         this.reads = new ReadBarrier(readIndex::find, proposer::barrier, completions);
         this.disk = disk;
-        this.silence = new Silence(this::readBarrier, System::nanoTime);
-        this.warden = new LeaseWarden(replica, proposer::propose, silence, System::nanoTime, holdBack, meters);
+        this.silence = new LeaseGracePeriod(this::readBarrier, System::nanoTime);
+        this.warden = new LeaseExpirer(replica, proposer::propose, silence, System::nanoTime, holdBack, meters);
         LeaderCall.Peers peers = new LeaderCall.Peers(node.messages(),
                 MemberId.from(config.member()), node::leader, warden::isLeading);
         this.keepAlives = new KeepAliveRelay(peers, warden, () -> showsEverything() ? readBarrier() : reads.next());

@@ -33,7 +33,7 @@ final class Bootstrap {
     /** How many times it asks before it says for what it waits: 3 s. */
     private static final int SILENT_ROUNDS = 15;
 
-    private final Inquiry inquiry;
+    private final PeerStatusRpc inquiry;
     private final MemberId self;
     private final ClusterIdentity identity;
     private final List<MemberId> others;
@@ -64,7 +64,7 @@ final class Bootstrap {
      * @param others all members that this one was told of, but itself
      * @param stranger told of each answer of a member whose cluster does not know this one
      */
-    Bootstrap(Inquiry inquiry, MemberId self, ClusterIdentity identity, List<MemberId> others,
+    Bootstrap(PeerStatusRpc inquiry, MemberId self, ClusterIdentity identity, List<MemberId> others,
             ScheduledExecutorService timer, BiConsumer<UUID, MemberId> stranger) {
         this.inquiry = inquiry;
         this.self = self;

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     private final VoteLedger votes;
-    private final Abstention abstention;
+    private final NonVotingRecovery abstention;
     private final HighWaterMark mark;
     private final ActiveConfiguration configuration;
     private final LogMetrics metrics;
@@ -190,7 +190,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return configuration;
     }
 
-    Abstention abstention() {
+    NonVotingRecovery abstention() {
         return abstention;
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A member whose whole log is in a snapshot votes and campaigns with the snapshot's last entry (Raft §5.4.1 and §7). Atomix
  * takes it for a new member, which votes for any candidate.
- * <li>A member that has lost its data neither votes nor campaigns; see {@link Abstention}.
+ * <li>A member that has lost its data neither votes nor campaigns; see {@link NonVotingRecovery}.
  * <li>A member that is no voter in its own list does not campaign. Atomix would count its own vote.
  * <li>A learner votes, and a candidate that is no voter here gets a vote, if the candidate's log goes beyond this member's log
  * and list: the list is outdated, and only a leader could correct it (Raft dissertation §4.1). Atomix refuses, so that a

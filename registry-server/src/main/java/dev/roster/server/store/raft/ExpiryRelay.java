@@ -19,7 +19,7 @@ final class ExpiryRelay {
 
     private final LeaderCall call;
 
-    ExpiryRelay(LeaderCall.Peers peers, LeaseWarden warden, Silence silence) {
+    ExpiryRelay(LeaderCall.Peers peers, LeaseExpirer warden, LeaseGracePeriod silence) {
         this.call = new LeaderCall(peers, "lease/expiry", question -> {
             if (question[0] == RELEASE) {
                 warden.release();

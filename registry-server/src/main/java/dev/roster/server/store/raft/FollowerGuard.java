@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  * <li>Entries and the list of members are acknowledged only when they are synced (Raft §5.3).
  * <li>Entries are taken only where they join the log; see {@link AppendAdmission}.
- * <li>What a member has that has lost its data does not count; see {@link Abstention}.
+ * <li>What a member has that has lost its data does not count; see {@link NonVotingRecovery}.
  * <li>A leader or candidate steps down before it handles a request of a later term (Raft §5.1). Atomix adopts the term and goes
  * on leading in it. A request of an earlier term changes nothing; Atomix takes its list, and resets the election timer.
  * <li>A snapshot is put together from the pieces of one leader, and replaces a log that does not lead up to it (Raft §7).

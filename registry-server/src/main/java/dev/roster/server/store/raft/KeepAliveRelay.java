@@ -26,7 +26,7 @@ final class KeepAliveRelay {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final LeaseWarden warden;
+    private final LeaseExpirer warden;
     private final Supplier<CompletableFuture<Void>> barrier;
     private final LeaderCall keepAlives;
     private final LeaderCall questions;
@@ -36,7 +36,7 @@ final class KeepAliveRelay {
      *
      * @param barrier waits until this replica shows all that was acknowledged before
      */
-    KeepAliveRelay(LeaderCall.Peers peers, LeaseWarden warden, Supplier<CompletableFuture<Void>> barrier) {
+    KeepAliveRelay(LeaderCall.Peers peers, LeaseExpirer warden, Supplier<CompletableFuture<Void>> barrier) {
         this.warden = warden;
         this.barrier = barrier;
         this.keepAlives = new LeaderCall(peers, "lease/keep-alive",

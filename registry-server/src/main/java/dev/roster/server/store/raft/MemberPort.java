@@ -25,7 +25,7 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberPort.class);
 
-    /** {@code Departure.SUBJECT}: members of every later version have to understand it. */
+    /** {@code GracefulLeave.SUBJECT}: members of every later version have to understand it. */
     private static final String LEAVE = PeerCalls.PREFIX + "member/leave";
 
     private static final Duration QUESTION = Duration.ofSeconds(3);
@@ -71,7 +71,8 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
 
     @Override
     public Optional<Shrinking.Standing> standing(MemberAddress asked, String member) {
-        return call(asked, Inquiry.SUBJECT, member.getBytes(StandardCharsets.UTF_8), QUESTION).map(PeerStatus::decode)
+        return call(asked, PeerStatusRpc.SUBJECT, member.getBytes(StandardCharsets.UTF_8), QUESTION)
+                .map(PeerStatus::decode)
                 .flatMap(status -> Optional.ofNullable(status.hasData() ? status.cluster() : null)
                         .map(cluster -> new Shrinking.Standing(cluster, status.asker() != PeerStatus.Role.UNKNOWN,
                                 status.asker() == PeerStatus.Role.VOTER, status.configuration() > 0)));

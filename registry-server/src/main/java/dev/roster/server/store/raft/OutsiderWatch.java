@@ -26,7 +26,7 @@ final class OutsiderWatch {
     /** Some elections: longer than any of these takes when all is well. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final Inquiry inquiry;
+    private final PeerStatusRpc inquiry;
     private final Supplier<List<MemberId>> others;
     private final Supplier<UUID> cluster;
     private final List<UUID> left;
@@ -48,7 +48,7 @@ final class OutsiderWatch {
      * @param configuration index of the list of members that it goes by
      * @param hasLeader whether it hears from a leader
      */
-    OutsiderWatch(Inquiry inquiry, Supplier<List<MemberId>> others, Supplier<UUID> cluster, List<UUID> left,
+    OutsiderWatch(PeerStatusRpc inquiry, Supplier<List<MemberId>> others, Supplier<UUID> cluster, List<UUID> left,
             LongSupplier configuration, BooleanSupplier hasLeader, LongSupplier nanoTime, FatalHandler fatal) {
         this.inquiry = inquiry;
         this.others = others;

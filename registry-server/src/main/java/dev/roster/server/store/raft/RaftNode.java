@@ -74,9 +74,9 @@ final class RaftNode implements AutoCloseable {
     private final List<MemberId> members;
     private final ClusterIdentity identity;
     private final ClusterScope scope;
-    private final Inquiry inquiry;
+    private final PeerStatusRpc inquiry;
     private final Membership membership;
-    private final Admission admission;
+    private final AutoJoin admission;
     private final OutsiderWatch outsiders;
     private final SnapshotTaker snapshots;
     private final ExecutorService snapshotWriter;
@@ -93,9 +93,9 @@ final class RaftNode implements AutoCloseable {
         this.members = members;
         this.identity = identity;
         this.scope = scope;
-        this.inquiry = new Inquiry(transport.getCommunicationService(), raft.localMemberId());
+        this.inquiry = new PeerStatusRpc(transport.getCommunicationService(), raft.localMemberId());
         this.membership = new Membership(raft, member -> isReachable(member) && raft.counts(member));
-        this.admission = new Admission(joinsByItself, transport.getCommunicationService(), raft.localMemberId(),
+        this.admission = new AutoJoin(joinsByItself, transport.getCommunicationService(), raft.localMemberId(),
                 System::nanoTime);
         this.outsiders = new OutsiderWatch(inquiry, this::others, identity::id, identity.left(),
                 this::configurationIndex,
@@ -444,7 +444,7 @@ final class RaftNode implements AutoCloseable {
      * @param mark how far it has said that it has the log
      * @param configurations who takes part
      */
-    record PersistentState(VoteLedger votes, Abstention abstention, HighWaterMark mark,
+    record PersistentState(VoteLedger votes, NonVotingRecovery abstention, HighWaterMark mark,
             ConfigurationLedger configurations) {
 
         /**
@@ -456,7 +456,7 @@ final class RaftNode implements AutoCloseable {
         static PersistentState open(Path directory, String log) {
             try {
                 return new PersistentState(new VoteLedger(directory.resolve("votes")),
-                        new Abstention(directory.resolve("abstains")),
+                        new NonVotingRecovery(directory.resolve("abstains")),
                         HighWaterMark.open(directory.resolve("mark"), !SegmentFile.list(directory, log).isEmpty()),
                         ConfigurationLedger.open(directory.resolve("members")));
             } catch (UncheckedIOException e) {

@@ -8,7 +8,7 @@
  * {@link dev.roster.server.store.raft.GuardedProtocol} (synced appends, which entries and candidates are accepted),
  * {@link dev.roster.server.store.raft.GuardedLogWriter} (cut and failed writes),
  * {@link dev.roster.server.store.raft.LogInspection} (damaged logs), {@link dev.roster.server.store.raft.SnapshotTaker} and
- * {@link dev.roster.server.store.raft.SnapshotSeal} (snapshots), {@link dev.roster.server.store.raft.Abstention} (lost
+ * {@link dev.roster.server.store.raft.SnapshotSeal} (snapshots), {@link dev.roster.server.store.raft.NonVotingRecovery} (lost
  * disks), {@link dev.roster.server.store.raft.Proposer} (bounded batches, deadlines, exactly-once over retries).
  *
  * <p>It is the only package that may see Atomix. It must not know what the keys mean, nor Spring, nor HTTP.

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.agent.cache.AnswerCache.Kept;
-import dev.roster.server.agent.cache.Holder.Slot;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +27,8 @@ class AnswerCacheTest {
     @TempDir
     Path directory;
 
-    private final Holder ann = new Holder("Bearer rst_ann");
-    private final Holder bob = new Holder("Bearer rst_bob");
+    private final TokenIdentity ann = new TokenIdentity("Bearer rst_ann");
+    private final TokenIdentity bob = new TokenIdentity("Bearer rst_bob");
     private final Slot orders = ann.slot("orders");
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private AnswerCache cache;
@@ -65,10 +65,10 @@ class AnswerCacheTest {
 
         restart();
 
-        assertThat(text(new Holder("Bearer rst_ann").slot("orders"))).contains("password=hunter2");
+        assertThat(text(new TokenIdentity("Bearer rst_ann").slot("orders"))).contains("password=hunter2");
         assertThat(cache.find(orders).map(Kept::age)).contains(Duration.ofSeconds(7));
         assertThat(text(bob.slot("orders"))).isEmpty();
-        assertThat(text(new Holder("").slot("orders"))).isEmpty();
+        assertThat(text(new TokenIdentity("").slot("orders"))).isEmpty();
         assertThat(files().getFirst().getFileName() + Files.readString(files().getFirst(), ISO_8859_1))
                 .doesNotContain("hunter2", "rst_ann", "orders");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("answers"))))
@@ -110,7 +110,7 @@ class AnswerCacheTest {
         cache.put(orders, new byte[1], 0);
         cache.put(bob.slot("orders"), new byte[1], 0);
         cache.flush();
-        cache.setTerms(ann, new Terms(1, now.plusSeconds(60).toEpochMilli()));
+        cache.setTerms(ann, new TokenInfo(1, now.plusSeconds(60).toEpochMilli()));
         restart();
         assertThat(cache.has(orders)).isTrue();
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.client.RosterClient;
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.Holder;
+import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -45,7 +45,7 @@ class ServiceMirrorTest {
                         .retryFor(Duration.ZERO).build(),
                 new Caller("dns", Role.READER, Caller.Means.NONE, "", null),
                 new AnswerCache(directory, new AnswerCache.Limits(1 << 20, MAX_AGE), clock, new Random(1), meters),
-                () -> new Holder(""), clock, meters)) {
+                () -> new TokenIdentity(""), clock, meters)) {
             mirror.look();
             status = 503;
             clock.advance(MAX_AGE);

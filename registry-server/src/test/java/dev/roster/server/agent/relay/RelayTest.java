@@ -249,7 +249,7 @@ class RelayTest {
         got.clear();
         assertThat(raw("/api/v1/../../console", "localhost")).startsWith("HTTP/1.1 404");
         assertThat(send("GET", "/console").body()).contains("This is an agent");
-        assertThat(send("GET", LOOKUP, "Via", Outgoing.VIA).body()).contains("names an agent");
+        assertThat(send("GET", LOOKUP, "Via", UpstreamRequest.VIA).body()).contains("names an agent");
         assertThat(got).isEmpty();
     }
 }

@@ -2,7 +2,7 @@ package dev.roster.server.api.cluster;
 
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.ClusterUsage;
-import dev.roster.server.web.ProblemException;
+import dev.roster.server.problem.ProblemException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.http.HttpClient;

@@ -9,12 +9,12 @@ import dev.roster.api.Page;
 import dev.roster.server.ServerTest;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.AnswersWith;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.OpenToAll;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RespondsWith;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import java.io.IOException;
@@ -266,7 +266,7 @@ class DescriptionTest extends ServerTest {
     }
 
     private static Type answerOf(HandlerMethod handler) {
-        AnswersWith encoded = handler.getMethodAnnotation(AnswersWith.class);
+        RespondsWith encoded = handler.getMethodAnnotation(RespondsWith.class);
         if (encoded != null) {
             return encoded.value();
         }

@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.roster.api.Page;
 import dev.roster.api.Problem;
-import dev.roster.server.web.ProblemKind;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.web.StrictJson;
 import java.util.Arrays;
 import java.util.List;

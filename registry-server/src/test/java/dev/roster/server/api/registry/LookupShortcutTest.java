@@ -2,7 +2,7 @@ package dev.roster.server.api.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.server.api.registry.PreparedAnswers.Fresh;
+import dev.roster.server.api.registry.PreparedResponses.Fresh;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ExpiryNotice;
@@ -45,14 +45,15 @@ import tools.jackson.databind.json.JsonMapper;
 class LookupShortcutTest {
     private static final Caller CALLER = Callers.of(Role.APPLICATION);
     private static final ServiceKey ORDERS = new ServiceKey(NamespaceName.DEFAULT, new ServiceName("orders"));
-    private static final Question ALL = new Question(ORDERS, Selection.ALL, false);
+    private static final LookupQuery ALL = new LookupQuery(ORDERS, Selection.ALL, false);
     private static final String PATH = "/api/v1/namespaces/default/services/orders";
     private static final String PATTERN = "/api/v1/namespaces/{namespace}/services/{service}";
 
     private final LocalStore local = new LocalStore();
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
     private final Discovery discovery = new Discovery(local.store);
-    private final PreparedAnswers answers = new PreparedAnswers(discovery, JsonMapper.builder().build(), local.clock,
+    private final PreparedResponses answers = new PreparedResponses(discovery, JsonMapper.builder().build(),
+            local.clock,
             new SimpleMeterRegistry());
     private final HeldExpiry held = new HeldExpiry();
     private final ExpiryNotice notice = new ExpiryNotice(held);
@@ -92,7 +93,7 @@ class LookupShortcutTest {
 
     @Test
     void answersWhatWasAskedBefore() {
-        PreparedAnswer prepared = prepare();
+        PreparedResponse prepared = prepare();
 
         QuickAnswer answer = asked.find(AskedRequest.of(PATH, null));
 
@@ -121,7 +122,7 @@ class LookupShortcutTest {
         for (int i = 0; i < 20; i++) {
             register("more-" + i);
         }
-        PreparedAnswer prepared = prepare();
+        PreparedResponse prepared = prepare();
 
         QuickAnswer answer = asked.find(AskedRequest.of(PATH, null).with("Accept-Encoding", "br, gzip"));
 
@@ -156,7 +157,7 @@ class LookupShortcutTest {
         asked.assertLeft(AskedRequest.of(PATH, null).with(header, value));
     }
 
-    private PreparedAnswer prepare() {
+    private PreparedResponse prepare() {
         return answers.get(CALLER, ALL, () -> {
             SelectedService found = discovery.select(CALLER, ORDERS, Selection.ALL);
             return new Fresh(found.service().revision(), LookupController.tag(found.service().tag(), false), null,

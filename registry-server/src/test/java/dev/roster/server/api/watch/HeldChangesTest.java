@@ -2,6 +2,7 @@ package dev.roster.server.api.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -14,7 +15,6 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
-import dev.roster.server.web.ConcurrencyLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,19 +3,19 @@ package dev.roster.server.api.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.api.wire.AnswerBudget;
+import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Subscription;
 import dev.roster.server.fixture.MovableClock;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.web.BodyBudget;
-import dev.roster.server.web.ConcurrencyLimits;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class WatchStreamTest {
     private final WatchStreams streams = new WatchStreams(LIMITS, ConcurrencyLimits.of(1, 1, null, meters), encoder,
             clock, ticker,
             random, meters);
-    private final AnswerBudget budget = new AnswerBudget(new BodyBudget(100_000, meters));
+    private final ResponseBudget budget = new ResponseBudget(new BodyBudget(100_000, meters));
     private final FakeConnection connection = new FakeConnection();
     private final FakeSubscription subscription = new FakeSubscription();
 

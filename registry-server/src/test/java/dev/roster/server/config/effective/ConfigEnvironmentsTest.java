@@ -24,8 +24,8 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -141,7 +141,7 @@ class ConfigEnvironmentsTest {
 
     @Test
     void refusesRatherThanLeavesOutWhatTheCallerMayNotRead() {
-        Caller team = Callers.reading(Place.Kind.ITEMS, "orders");
+        Caller team = Callers.reading(AccessScope.Kind.ITEMS, "orders");
         put("orders", "a: 1");
         assertThat(basis().holdsFor(team)).isTrue();
 

@@ -32,7 +32,7 @@ class DocumentFormatPropertyTest {
             DocumentFormat format = DocumentFormat.values()[i % DocumentFormat.values().length];
             String content = damage(GOOD.get(format), random);
 
-            Optional<DocumentFlaw> flaw = check(format, content, seed);
+            Optional<DocumentError> flaw = check(format, content, seed);
 
             flaw.ifPresent(found -> {
                 long ends = content.chars().filter(c -> "\n\r\u0085\u2028\u2029".indexOf(c) >= 0).count();
@@ -42,7 +42,7 @@ class DocumentFormatPropertyTest {
         }
     }
 
-    private static Optional<DocumentFlaw> check(DocumentFormat format, String content, long seed) {
+    private static Optional<DocumentError> check(DocumentFormat format, String content, long seed) {
         try {
             return format.check(content);
         } catch (RuntimeException | StackOverflowError e) {

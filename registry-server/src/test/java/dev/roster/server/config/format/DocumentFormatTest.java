@@ -46,7 +46,7 @@ class DocumentFormatTest {
     @ValueSource(strings = {"a: !!java.net.URL [http://example.com]", "a: !!javax.script.ScriptEngineManager []",
             "a: !custom x"})
     void refusesTagsThatNameTypes(String content) {
-        DocumentFlaw flaw = DocumentFormat.YAML.check(content).orElseThrow();
+        DocumentError flaw = DocumentFormat.YAML.check(content).orElseThrow();
 
         assertThat(flaw.line()).isEqualTo(1);
         assertThat(flaw.problem()).containsIgnoringCase("tag");
@@ -59,7 +59,7 @@ class DocumentFormatTest {
             content.append("l%d: &l%d [*l%d, *l%d]\n".formatted(i, i, i - 1, i - 1));
         }
 
-        DocumentFlaw flaw = DocumentFormat.YAML.check(content.toString()).orElseThrow();
+        DocumentError flaw = DocumentFormat.YAML.check(content.toString()).orElseThrow();
 
         assertThat(flaw.problem()).contains("unfold");
         assertThat(flaw.line()).isBetween(14, 18);
@@ -133,7 +133,7 @@ class DocumentFormatTest {
 
     @Test
     void refusesDuplicateJsonKeys() {
-        DocumentFlaw flaw = DocumentFormat.JSON.check("{\"a\": 1,\n \"a\": 2}").orElseThrow();
+        DocumentError flaw = DocumentFormat.JSON.check("{\"a\": 1,\n \"a\": 2}").orElseThrow();
 
         assertThat(flaw.line()).isEqualTo(2);
         assertThat(flaw.problem()).containsIgnoringCase("duplicate").contains("a");
@@ -204,7 +204,7 @@ class DocumentFormatTest {
     }
 
     private static void assertFlaw(DocumentFormat format, String content, int line, int column, String problem) {
-        DocumentFlaw flaw = format.check(content).orElseThrow();
+        DocumentError flaw = format.check(content).orElseThrow();
 
         assertThat(flaw.problem()).contains(problem);
         assertThat(flaw.line() + ":" + flaw.column()).as(flaw.problem()).isEqualTo(line + ":" + column);

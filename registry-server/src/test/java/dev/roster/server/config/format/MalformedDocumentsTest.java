@@ -39,7 +39,7 @@ class MalformedDocumentsTest {
     @ParameterizedTest
     @MethodSource("corpus")
     void refusesInTheRightLine(Malformed document) {
-        DocumentFlaw flaw = document.format.check(document.content).orElseThrow();
+        DocumentError flaw = document.format.check(document.content).orElseThrow();
 
         assertThat(flaw.line()).as(flaw.toString()).isEqualTo(document.line);
         long lines = document.content.lines().count();
@@ -58,7 +58,7 @@ class MalformedDocumentsTest {
         boolean hasComments = document.format != DocumentFormat.JSON && document.format != DocumentFormat.XML;
         boolean beginsAnywhere = !document.content.startsWith("%") && !document.content.startsWith("[");
         if (hasComments && beginsAnywhere) {
-            DocumentFlaw flaw = document.format.check(lead + document.content).orElseThrow();
+            DocumentError flaw = document.format.check(lead + document.content).orElseThrow();
 
             assertThat(flaw.line()).as(flaw.toString()).isEqualTo(100 + document.line);
         }

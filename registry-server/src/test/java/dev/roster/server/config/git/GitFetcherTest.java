@@ -16,7 +16,7 @@ import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.security.AccessException.ForbiddenException;
-import dev.roster.server.security.Place.Kind;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
 import java.time.Duration;
@@ -55,7 +55,8 @@ class GitFetcherTest extends GitFixture {
         Failure failure = push(
                 Map.of("orders.yml", "a: 2", "stock.yml", "a: 1\nb: c: d\n", "mail.yml", GitHost.LINK + "orders.yml"));
 
-        assertThat(failure.faults()).extracting(Remark::file, Remark::line).containsExactly(tuple("mail.yml", 0),
+        assertThat(failure.faults()).extracting(FileWarning::file, FileWarning::line).containsExactly(
+                tuple("mail.yml", 0),
                 tuple("stock.yml", 2));
         assertThat(items()).isEqualTo(Map.of("orders", "a: 1"));
         assertThat(standing().applied().commit().id()).isEqualTo(good);
@@ -74,7 +75,8 @@ class GitFetcherTest extends GitFixture {
 
         assertThat(items()).containsOnlyKeys("orders", "orders.yml", "nginx.conf", "chart.templates.pod.yaml")
                 .containsEntry("orders", "a=é");
-        assertThat(standing().applied().notes()).extracting(Remark::file).containsExactly("logo.png", "orders.yml");
+        assertThat(standing().applied().notes()).extracting(FileWarning::file).containsExactly("logo.png",
+                "orders.yml");
 
         push(Map.of("orders.properties", GitHost.DELETED));
         assertThat(items()).doesNotContainKey("orders.yml").containsEntry("orders", "a: '{cipher}0af3'");
@@ -84,7 +86,7 @@ class GitFetcherTest extends GitFixture {
     void refusesToSpoilAResourceThatWasGood() {
         follow(Edits.REFUSE, Map.of("flags.json", "{}", "nginx.conf", "x"));
 
-        assertThat(push(Map.of("flags.json", "{", "nginx.conf", "\0")).faults()).extracting(Remark::file)
+        assertThat(push(Map.of("flags.json", "{", "nginx.conf", "\0")).faults()).extracting(FileWarning::file)
                 .containsExactly("flags.json", "nginx.conf");
     }
 
@@ -107,7 +109,7 @@ class GitFetcherTest extends GitFixture {
 
         Failure waiting = push(Map.of("orders.yml", "a: 1"));
         assertThat(waiting.cause()).isEqualTo(Cause.UNCONFIRMED);
-        assertThat(waiting.faults()).extracting(Remark::file).containsExactly("orders", "own");
+        assertThat(waiting.faults()).extracting(FileWarning::file).containsExactly("orders", "own");
 
         String later = host.commit(Map.of("orders.yml", "a: 2"));
         member.fetcher.fetch(ADMIN, HERE, waiting.commit().id());
@@ -128,7 +130,8 @@ class GitFetcherTest extends GitFixture {
         assertThat(items().get("db")).doesNotContain("hunter2");
         assertThat(last("db").version()).isOne();
         assertThat(standing().applied().commit().id()).isEqualTo(host.head());
-        assertThat(push(Map.of("db.yml", "a: 1\n# {secret}x")).faults()).extracting(Remark::file, Remark::line)
+        assertThat(push(Map.of("db.yml", "a: 1\n# {secret}x")).faults())
+                .extracting(FileWarning::file, FileWarning::line)
                 .containsExactly(tuple("db.yml", 2));
     }
 

@@ -65,7 +65,7 @@ class GitFormsTest {
     void readsAndWritesTheFirstVersionOfEachRecord() {
         Instant at = Instant.parse("2026-11-21T09:00:00Z");
         Commit commit = new Commit("9f", "team", "why");
-        List<Remark> remarks = List.of(new Remark("a.yml", 2, 3, "odd"));
+        List<FileWarning> remarks = List.of(new FileWarning("a.yml", 2, 3, "odd"));
         Settings settings = new Settings(LOCATION, "u", List.of(), Duration.ofMinutes(1), Edits.COMMIT);
 
         assertStored(new GitSource(settings, "key", true, false, "sealed", 3), GitSource::toValue, GitSource::read,

@@ -2,7 +2,7 @@ package dev.roster.server.config.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.server.config.format.DocumentFlaw;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.spring.SpringStart.Verdict;
 import java.io.IOException;
@@ -124,7 +124,7 @@ class SpringStartTest {
         assertThat(decide(content, "prod", "eu")).extracting(Verdict::active).containsExactly(true, true, false, true);
         List<Verdict> without = decide(content, "eu");
         assertThat(without).extracting(Verdict::active).containsExactly(true, false, false, true);
-        assertThat(without.get(2).flaw()).extracting(DocumentFlaw::line).isEqualTo(6);
+        assertThat(without.get(2).flaw()).extracting(DocumentError::line).isEqualTo(6);
         assertThat(without.get(2).flaw().problem()).contains("env");
     }
 
@@ -142,17 +142,17 @@ class SpringStartTest {
 
     @Test
     void hintsAtWhatHasNoEffect() {
-        assertThat(Surprises.of(DocumentFormat.YAML,
+        assertThat(LintWarnings.of(DocumentFormat.YAML,
                 "a: 1\nspring:\n  profiles.active: prod\n  config.import: 'file:x'\n"))
-                .extracting(DocumentFlaw::line).containsExactly(3, 4);
-        assertThat(Surprises.of(DocumentFormat.PROPERTIES, "a=1\n#---\n# production\nb=1\n# x\n#---\nc=1\n"))
-                .extracting(DocumentFlaw::line).containsExactly(2, 6);
-        assertThat(Surprises.of(DocumentFormat.PROPERTIES, "a=1\n# x\n\n#---\nb=1\n# production\n")).isEmpty();
+                .extracting(DocumentError::line).containsExactly(3, 4);
+        assertThat(LintWarnings.of(DocumentFormat.PROPERTIES, "a=1\n#---\n# production\nb=1\n# x\n#---\nc=1\n"))
+                .extracting(DocumentError::line).containsExactly(2, 6);
+        assertThat(LintWarnings.of(DocumentFormat.PROPERTIES, "a=1\n# x\n\n#---\nb=1\n# production\n")).isEmpty();
     }
 
     @Test
     void hintsAtBlanksAndColonsThatAreLetters() {
-        assertThat(Surprises.of(DocumentFormat.YAML,
+        assertThat(LintWarnings.of(DocumentFormat.YAML,
                 "a: 1\nserver:\n  port:\u00a08080\n  name\uff1ax\nlist:\n- b:\u3000c\nok: 'x\u00a0y'\n"))
                 .extracting(flaw -> flaw.line() + ":" + flaw.column()).containsExactly("3:7", "4:7", "6:4");
     }
@@ -176,14 +176,14 @@ class SpringStartTest {
 
     @Test
     void hintsAtNamesThatBindOnlyAsEnvironmentVariables() {
-        assertThat(Surprises.of(DocumentFormat.PROPERTIES,
+        assertThat(LintWarnings.of(DocumentFormat.PROPERTIES,
                 "a=B_C\nSHOP_GREETING_TEXT=hello\nmap.EU_WEST=1\nDB_HOST=h\nurl=${DB_HOST}\n"))
                 .singleElement().satisfies(hint -> {
                     assertThat(hint.line()).isEqualTo(2);
                     assertThat(hint.problem()).startsWith("SHOP_GREETING_TEXT is written like an environment variable");
                     assertThat(hint.expected()).isEqualTo("shop.greeting.text");
                 });
-        assertThat(Surprises.of(DocumentFormat.YAML, "SERVER_PORT: 1\nenv:\n  JAVA_OPTS: x\n")).hasSize(1);
-        assertThat(Surprises.of(DocumentFormat.TEXT, "SERVER_PORT=1\n")).isEmpty();
+        assertThat(LintWarnings.of(DocumentFormat.YAML, "SERVER_PORT: 1\nenv:\n  JAVA_OPTS: x\n")).hasSize(1);
+        assertThat(LintWarnings.of(DocumentFormat.TEXT, "SERVER_PORT=1\n")).isEmpty();
     }
 }

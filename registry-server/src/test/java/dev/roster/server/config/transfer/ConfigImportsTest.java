@@ -257,7 +257,7 @@ class ConfigImportsTest extends ImportFixture {
         assertThatThrownBy(() -> bring(files("f.txt", "x".repeat(1024 * 1024 + 1))))
                 .isInstanceOfSatisfying(MalformedImportException.class,
                         e -> assertThat(item(e.report(), "f.txt").flaw())
-                                .isEqualTo(ImportFlaw.of("has 1048577 bytes", "at most 1048576")));
+                                .isEqualTo(ImportError.of("has 1048577 bytes", "at most 1048576")));
         assertThat(state(SHOP)).isEmpty();
     }
 
@@ -282,7 +282,7 @@ class ConfigImportsTest extends ImportFixture {
         ImportReport report = bring(Zips.of(files("a.yml", "a: 1", "a.properties", "a=1")),
                 ImportOptions.DEFAULT.asPreview());
 
-        assertThat(report.items().getLast().flaw()).isEqualTo(ImportFlaw.of("has the name of a.yml",
+        assertThat(report.items().getLast().flaw()).isEqualTo(ImportError.of("has the name of a.yml",
                 "each item once: rename one, or say keepExtensions if only the extensions differ"));
     }
 

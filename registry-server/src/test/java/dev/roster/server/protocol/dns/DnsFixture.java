@@ -3,7 +3,7 @@ package dev.roster.server.protocol.dns;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
@@ -64,12 +64,14 @@ final class DnsFixture implements AutoCloseable {
         DnsProperties dns = ProtocolProperties.of(environment).dns();
         Zone zone = new Zone(dns.rules("dc1"), () -> RegistryIndex.await(index.current(dns.caller())),
                 () -> Optional.of("10.9.9.9"), () -> random);
-        server = new NameServer(zone, new Forwarders(forwarders), new Askers(dns.ranges(), dns.udpRate(), () -> nanos),
+        server = new NameServer(zone, new Forwarders(forwarders),
+                new DnsClientLimits(dns.ranges(), dns.udpRate(), () -> nanos),
                 failures::add, meters);
     }
 
     void register(String service, String host, int port, InstanceStatus status, double weight, String... tags) {
-        Declared declared = new Declared(service, host + ":" + port, host, port, List.of(tags), Map.of());
+        ForeignRegistration declared = new ForeignRegistration(service, host + ":" + port, host, port, List.of(tags),
+                Map.of());
         catalog.register(APPLICATION, declared.key(NamespaceName.DEFAULT),
                 new Registration(declared.endpoint(false, Map.of()), null, status,
                         declared.traits(null, null, null, weight), List.of()));
@@ -80,7 +82,7 @@ final class DnsFixture implements AutoCloseable {
     }
 
     void registerBy(String protocol, String service, String host, Map<String, String> details) {
-        Declared declared = new Declared(service, host, host, 80, List.of(), Map.of());
+        ForeignRegistration declared = new ForeignRegistration(service, host, host, 80, List.of(), Map.of());
         catalog.register(APPLICATION, declared.key(NamespaceName.DEFAULT),
                 new Registration(declared.endpoint(false, Map.of()), null, InstanceStatus.UP, Traits.NONE, List.of(),
                         declared.origin(protocol, details, Set.of())));

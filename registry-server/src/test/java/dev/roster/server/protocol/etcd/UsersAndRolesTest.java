@@ -13,9 +13,9 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
+import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
-import dev.roster.server.security.Holder;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecurityFixture;
 import dev.roster.server.security.UserName;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsersAndRolesTest {
     private static final NamespaceName SHOP = new NamespaceName("shop");
-    private static final Holder APP = Holder.parse("group:app");
+    private static final Grantee APP = Grantee.parse("group:app");
     private static final Permission READ_A = new Permission(KeyRange.prefix("/a/"), false);
     private static final Permission WRITE_B = new Permission(KeyRange.of(Key.of("/b")), true);
 
@@ -113,7 +113,7 @@ class UsersAndRolesTest {
 
     @Test
     void anAdminOfTheNamespaceChangesNothingAndLearnsNoNames() {
-        grants.put(ADMIN, SHOP, Holder.of(fixture.user("bob", Role.EDITOR).name()), List.of(new Grant(Role.ADMIN)),
+        grants.put(ADMIN, SHOP, Grantee.of(fixture.user("bob", Role.EDITOR).name()), List.of(new Grant(Role.ADMIN)),
                 null);
         Caller bob = fixture.logIn("bob", PASSWORD);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.protocol.eureka.Document.Format;
 import dev.roster.server.protocol.eureka.Listing.Application;
 import dev.roster.server.protocol.eureka.Listing.Applications;
@@ -16,11 +17,10 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
-import dev.roster.server.web.ProblemException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Timeout;
 class ReadsTest {
     private static final NamespaceName NAMESPACE = new NamespaceName("default");
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
-    private static final Question DELTA = new Question.Delta();
-    private static final Question EVERYTHING = new Question.Everything();
+    private static final RegistryQuery DELTA = new RegistryQuery.Delta();
+    private static final RegistryQuery EVERYTHING = new RegistryQuery.Everything();
     private static final Duration POLL = Duration.ofSeconds(30);
 
     private final LocalStore local = new LocalStore();
@@ -113,14 +113,14 @@ class ReadsTest {
 
     @Test
     void aCallerSharesNeitherInstancesNorAnswersWithThoseWhoReadMore() {
-        Caller limited = Callers.reading(Place.Kind.SERVICES, "orders");
+        Caller limited = Callers.reading(AccessScope.Kind.SERVICES, "orders");
         register("orders", "a", "");
         register("payroll", "a", "");
 
         assertThat(listing(limited, DELTA).applications()).extracting(Application::name).containsExactly("ORDERS");
         assertThat(listing(limited, DELTA).hash()).isEqualTo("UP_1_");
-        assertThat(ask(EDITOR, new Question.App("PAYROLL"))).isInstanceOf(Content.class);
-        assertThat(ask(limited, new Question.App("PAYROLL"))).isSameAs(Reply.NOT_FOUND);
+        assertThat(ask(EDITOR, new RegistryQuery.App("PAYROLL"))).isInstanceOf(Content.class);
+        assertThat(ask(limited, new RegistryQuery.App("PAYROLL"))).isSameAs(Reply.NOT_FOUND);
         assertThatThrownBy(() -> ask(Callers.of(Role.NONE), EVERYTHING)).isInstanceOf(ForbiddenException.class);
     }
 
@@ -164,15 +164,15 @@ class ReadsTest {
 
     @Test
     void aClientFetchesEverythingWhenItsRightsHaveChanged() {
-        ask(Callers.reading(Place.Kind.SERVICES, "orders"), EVERYTHING);
+        ask(Callers.reading(AccessScope.Kind.SERVICES, "orders"), EVERYTHING);
 
-        assertThat(ask(Callers.reading(Place.Kind.SERVICES, "orders"), DELTA)).isInstanceOf(Content.class);
-        assertThat(ask(Callers.reading(Place.Kind.SERVICES, "payroll"), DELTA)).isSameAs(Reply.FETCH_ALL);
+        assertThat(ask(Callers.reading(AccessScope.Kind.SERVICES, "orders"), DELTA)).isInstanceOf(Content.class);
+        assertThat(ask(Callers.reading(AccessScope.Kind.SERVICES, "payroll"), DELTA)).isSameAs(Reply.FETCH_ALL);
     }
 
     @Test
     void anAnswerIsKeptUntilItsApplicationChanges() {
-        Question orders = new Question.App("ORDERS");
+        RegistryQuery orders = new RegistryQuery.App("ORDERS");
         register("orders", "a", "");
         Reply first = ask(EDITOR, orders);
 
@@ -231,15 +231,15 @@ class ReadsTest {
         index.current(EDITOR).join();
     }
 
-    private Reply ask(Caller caller, Question question) {
+    private Reply ask(Caller caller, RegistryQuery question) {
         return reads.answer(caller, question, Format.JSON).join();
     }
 
-    private Applications listing(Caller caller, Question question) {
+    private Applications listing(Caller caller, RegistryQuery question) {
         return (Applications) new Listings().find(question, index.current(caller).join()).orElseThrow();
     }
 
-    private List<String> told(Question question) {
+    private List<String> told(RegistryQuery question) {
         return listing(EDITOR, question).applications().stream().flatMap(Application::stream)
                 .map(listed -> listed.app() + " " + listed.id() + " " + (listed.isGone() ? "gone" : listed.status()))
                 .toList();
@@ -252,7 +252,7 @@ class ReadsTest {
     }
 
     private Reads reads(RegistryIndex of, Executor lane) {
-        return new Reads(NAMESPACE, new Answers(of, new Eureka.Lanes(lane, lane), this::nanos),
+        return new Reads(NAMESPACE, new ResponseCache(of, new Eureka.Lanes(lane, lane), this::nanos),
                 new Pollers(this::nanos), ready::get, meters);
     }
 

@@ -7,7 +7,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Origins;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
@@ -17,8 +17,8 @@ import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.registry.index.RecentChange.Kind;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Key;
@@ -155,7 +155,7 @@ class RegistryIndexTest {
         register("stock", "a");
         read();
 
-        RegistrySnapshot seen = index.recent(Callers.reading(Place.Kind.SERVICES, "Orders"));
+        RegistrySnapshot seen = index.recent(Callers.reading(AccessScope.Kind.SERVICES, "Orders"));
 
         assertThat(seen.showsAll()).isFalse();
         assertThat(seen.services()).isEqualTo(seen.named("orders")).map(IndexedService::key)
@@ -276,7 +276,7 @@ class RegistryIndexTest {
         List<RecentChange> changes = read().changesWithin(WINDOW).orElseThrow();
 
         assertThat(changes).map(RecentChange::kind).containsExactly(Kind.ADDED, Kind.MODIFIED, Kind.REMOVED);
-        assertThat(Declared.tagsOf(changes.getLast().instance())).containsExactly("last");
+        assertThat(ForeignRegistration.tagsOf(changes.getLast().instance())).containsExactly("last");
         nanos += WINDOW.toNanos();
         assertThat(read().changesWithin(WINDOW)).contains(List.of());
     }
@@ -322,7 +322,7 @@ class RegistryIndexTest {
                     Thread::startVirtualThread, () -> 0);
 
             IntStream.range(0, 400).parallel().forEach(i -> {
-                Declared declared = new Declared("s" + i, "a", "h", 1, List.of(), Map.of());
+                ForeignRegistration declared = new ForeignRegistration("s" + i, "a", "h", 1, List.of(), Map.of());
                 RegistrySnapshot before = RegistryIndex.await(threaded.linearizable(EDITOR));
                 writes.register(EDITOR, declared.key(NamespaceName.DEFAULT), Origins.registration(declared));
                 var woken = threaded.changeOf(declared.service(), before);
@@ -342,12 +342,14 @@ class RegistryIndexTest {
         for (IndexedService service : snapshot.services()) {
             assertThat(service.tags()).as(seed)
                     .hasSameElementsAs(
-                            service.instances().stream().map(Declared::tagsOf).flatMap(List::stream).toList());
+                            service.instances().stream().map(ForeignRegistration::tagsOf).flatMap(List::stream)
+                                    .toList());
         }
     }
 
     private InstanceKey register(String service, String id, String... tags) {
-        Declared declared = new Declared(service, id, "host-" + id, 8080, List.of(tags), Map.of());
+        ForeignRegistration declared = new ForeignRegistration(service, id, "host-" + id, 8080, List.of(tags),
+                Map.of());
         return catalog.register(EDITOR, declared.key(NamespaceName.DEFAULT), Origins.registration(declared)).instance()
                 .key();
     }

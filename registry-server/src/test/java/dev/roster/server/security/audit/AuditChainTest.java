@@ -3,8 +3,8 @@ package dev.roster.server.security.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.cluster.BackupFile;
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.BackupFile;
+import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.security.AccessException.ForbiddenException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.security.audit.AuditTrail.AuditQuery;
@@ -61,7 +61,7 @@ abstract class AuditFixture {
     /** Does something that is audited, as a handler does. */
     void act(String name, Txn txn, String outcome) {
         AuditContext.Act act = AuditContext.begin(Callers.of(Role.EDITOR), "thing.put", Map.of("name", name), "r1");
-        act.caller().require(Role.EDITOR, Place.EVERYWHERE);
+        act.caller().require(Role.EDITOR, AccessScope.EVERYWHERE);
         AuditContext.note("thing " + name, "old", "new");
         Outcome.await(store.commit(txn));
         log.record(act, outcome);

@@ -107,7 +107,7 @@ class DurableRaftContextTest {
         GuardedProtocol protocol = new GuardedProtocol("ours", serializer(), transport.getCommunicationService());
         DurableRaftContext context = new DurableRaftContext("ours", SELF, transport.getMembershipService(), protocol,
                 storage("ours"), types(), threads(), new PersistentState(votes,
-                        new Abstention(directory.resolve("abstains")),
+                        new NonVotingRecovery(directory.resolve("abstains")),
                         HighWaterMark.open(directory.resolve("mark"), false),
                         ConfigurationLedger.open(directory.resolve("members"))),
                 new LogMetrics(meters), (message, cause) -> {

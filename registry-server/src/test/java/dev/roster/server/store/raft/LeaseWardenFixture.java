@@ -27,11 +27,11 @@ abstract class LeaseWardenFixture {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     long nanos = Long.MAX_VALUE - 1000;
     Supplier<CompletableFuture<Void>> majority = () -> CompletableFuture.completedFuture(null);
-    final Silence silence = new Silence(() -> majority.get(), () -> nanos);
-    LeaseWarden warden = warden(RULES);
+    final LeaseGracePeriod silence = new LeaseGracePeriod(() -> majority.get(), () -> nanos);
+    LeaseExpirer warden = warden(RULES);
 
-    LeaseWarden warden(HoldBackRules rules) {
-        return new LeaseWarden(replica, this::apply, silence, () -> nanos, rules, meters);
+    LeaseExpirer warden(HoldBackRules rules) {
+        return new LeaseExpirer(replica, this::apply, silence, () -> nanos, rules, meters);
     }
 
     /** Proposals wait here while it is not null. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Three members, one of which loses its disk. Without {@link Abstention} the first of these tests loses its write. */
+/** Three members, one of which loses its disk. Without {@link NonVotingRecovery} the first of these tests loses its write. */
 @Execution(ExecutionMode.CONCURRENT)
 class LostDataTest {
 

@@ -45,7 +45,8 @@ class MemberIdentityTest {
             MemberAddress stale = new MemberAddress("m1", "localhost", other.config("m1").self().port());
             MemberTransport member = start(member("m2"), stale);
 
-            assertThat(member.getMessagingService().sendAndReceive(addressOf(stale), Inquiry.SUBJECT, new byte[0]))
+            assertThat(
+                    member.getMessagingService().sendAndReceive(addressOf(stale), PeerStatusRpc.SUBJECT, new byte[0]))
                     .failsWithin(LONG_ENOUGH).withThrowableThat()
                     .withMessageContaining("of another cluster, " + theirs);
             assertThat(member.getMembershipService().getMember(MemberId.from("m1"))).isNull();

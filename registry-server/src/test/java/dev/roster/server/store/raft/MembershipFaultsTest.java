@@ -250,7 +250,8 @@ class MembershipFaultsTest {
             cluster.change(new Promote("m4"));
             cluster.kill("m4");
             cluster.erase("m4");
-            cluster.network.lose(message -> message.subject().equals(Inquiry.SUBJECT) && !message.concerns(outdated));
+            cluster.network
+                    .lose(message -> message.subject().equals(PeerStatusRpc.SUBJECT) && !message.concerns(outdated));
 
             cluster.start("m4");
 

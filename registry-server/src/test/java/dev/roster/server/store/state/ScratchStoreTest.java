@@ -3,7 +3,7 @@ package dev.roster.server.store.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.BackupReader;

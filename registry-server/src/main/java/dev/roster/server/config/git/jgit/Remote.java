@@ -86,7 +86,8 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
 
     private <T> T byHttp(Repository clone, URIish uri, Conversation<T> conversation) throws IOException {
         try (TransportHttp transport = (TransportHttp) Transport.open(clone, uri)) {
-            transport.setHttpConnectionFactory(new SmartConnections(rules.trust().get(), new Intake(rules.maxBytes())));
+            transport.setHttpConnectionFactory(
+                    new SmartConnections(rules.trust().get(), new TransferLimit(rules.maxBytes())));
             transport.setCredentialsProvider(new UsernamePasswordCredentialsProvider(
                     settings.username().isEmpty() ? "git" : settings.username(), credentials.password()));
             return conversation.over(transport);
@@ -102,7 +103,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
                 .setPreferredAuthentications("publickey").setDefaultKeysProvider(_ -> List.of(deployKey))
                 .setServerKeyDatabase((_, _) -> hostKeys).build(null);
                 SshTransport transport = (SshTransport) Transport.open(clone, uri)) {
-            transport.setSshSessionFactory(new Intake(rules.maxBytes()).bySsh(sessions));
+            transport.setSshSessionFactory(new TransferLimit(rules.maxBytes()).bySsh(sessions));
             transport.setCredentialsProvider(null);
             return conversation.over(transport);
         } catch (IOException e) {
@@ -144,9 +145,9 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         private static final List<String> PATHS = List.of("/info/refs", "/git-upload-pack", "/git-receive-pack");
 
         private final List<TrustManager> trust;
-        private final Intake intake;
+        private final TransferLimit intake;
 
-        SmartConnections(List<TrustManager> trust, Intake intake) {
+        SmartConnections(List<TrustManager> trust, TransferLimit intake) {
             this.trust = trust;
             this.intake = intake;
         }

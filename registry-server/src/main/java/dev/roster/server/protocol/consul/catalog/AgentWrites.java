@@ -10,8 +10,8 @@ import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
@@ -33,9 +33,10 @@ final class AgentWrites {
     private final InstanceHealth health;
     private final Agents agents;
     private final CheckReader checks;
-    private final Troubles troubles;
+    private final OperatorWarnings troubles;
 
-    AgentWrites(Registrar registrar, InstanceHealth health, Agents agents, CheckReader checks, Troubles troubles) {
+    AgentWrites(Registrar registrar, InstanceHealth health, Agents agents, CheckReader checks,
+            OperatorWarnings troubles) {
         this.registrar = registrar;
         this.health = health;
         this.agents = agents;
@@ -86,7 +87,8 @@ final class AgentWrites {
             troubles.noteUnsupported(caller, service.checks());
         } catch (RuntimeException e) {
             // Whatever the reason: Spring's client drops the answer and does not try again.
-            troubles.note(Troubles.Kind.REFUSED_REGISTRATION, caller, "a registration has failed: " + e.getMessage());
+            troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, caller,
+                    "a registration has failed: " + e.getMessage());
             throw e;
         }
     }
@@ -143,7 +145,7 @@ final class AgentWrites {
     private void registerCheck(Caller caller, Request request) {
         Fields fields = request.json();
         RegisteredInstance instance = service(caller, CheckReader.serviceId(fields));
-        List<DeclaredCheck> check = List.of(checks.read(fields, fields.text("Name"), Declared.of(instance)));
+        List<DeclaredCheck> check = List.of(checks.read(fields, fields.text("Name"), ForeignRegistration.of(instance)));
         registrar.amend(caller, instance.key(), service -> service.withChecks(check));
         troubles.noteUnsupported(caller, check);
     }
@@ -190,7 +192,7 @@ final class AgentWrites {
     private ConsulError unknown(Caller caller, String what, String id) {
         String text = "Unknown " + what + " ID \"" + id
                 + "\". Send the ID and not the name, from the address that has registered it";
-        troubles.note(Troubles.Kind.UNKNOWN_ID, caller, text);
+        troubles.note(OperatorWarnings.Kind.UNKNOWN_ID, caller, text);
         return new ConsulError(404, text);
     }
 }

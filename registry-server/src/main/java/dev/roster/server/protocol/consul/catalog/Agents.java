@@ -18,10 +18,10 @@ final class Agents {
     private static final Comparator<RegisteredInstance> BY_AGE = Comparator.comparing(RegisteredInstance::registeredAt);
 
     private final boolean shared;
-    private final Troubles troubles;
+    private final OperatorWarnings troubles;
 
     /** Makes it; if the agent is shared, every client also reaches the services of all others. */
-    Agents(boolean shared, Troubles troubles) {
+    Agents(boolean shared, OperatorWarnings troubles) {
         this.shared = shared;
         this.troubles = troubles;
     }
@@ -40,7 +40,7 @@ final class Agents {
     Optional<RegisteredInstance> latest(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);
         if (found.size() > 1) {
-            troubles.note(Troubles.Kind.AMBIGUOUS_ID, caller, ambiguity(alias, found));
+            troubles.note(OperatorWarnings.Kind.AMBIGUOUS_ID, caller, ambiguity(alias, found));
         }
         return found.stream().max(BY_AGE);
     }

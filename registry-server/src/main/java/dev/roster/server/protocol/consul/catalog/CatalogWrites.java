@@ -8,7 +8,7 @@ import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
@@ -154,6 +154,6 @@ final class CatalogWrites {
     }
 
     private static String id(RegisteredInstance instance) {
-        return Declared.of(instance).id();
+        return ForeignRegistration.of(instance).id();
     }
 }

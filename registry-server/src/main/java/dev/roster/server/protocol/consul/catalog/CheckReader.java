@@ -9,8 +9,8 @@ import dev.roster.server.registry.CheckMethod.Schedule;
 import dev.roster.server.registry.CheckRequest;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         return Wire.status(ServiceReader.textOr(fields, "Status", "critical"));
     }
 
-    DeclaredCheck read(Fields fields, String defaultId, Declared service) {
+    DeclaredCheck read(Fields fields, String defaultId, ForeignRegistration service) {
         String kind = kind(fields);
         validate(fields, kind);
         String id = id(fields, defaultId);

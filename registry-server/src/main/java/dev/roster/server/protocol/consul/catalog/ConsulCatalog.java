@@ -17,7 +17,7 @@ public final class ConsulCatalog {
     private final Settings settings;
     private final RegistryIndex index;
     private final Registrar registrar;
-    private final Troubles troubles;
+    private final OperatorWarnings troubles;
 
     /**
      * What the operator has chosen.
@@ -34,7 +34,7 @@ public final class ConsulCatalog {
         this.settings = settings;
         this.index = index;
         this.registrar = new Registrar(settings.namespace(), index, catalog);
-        this.troubles = new Troubles(meters);
+        this.troubles = new OperatorWarnings(meters);
     }
 
     /** Returns the endpoints of agent, catalog and health. */

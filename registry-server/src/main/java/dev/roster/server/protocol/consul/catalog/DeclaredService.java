@@ -5,8 +5,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param details those of the origin, without the checks'
  */
-record DeclaredService(Declared declared, double weight, Map<String, String> details, List<DeclaredCheck> checks) {
+record DeclaredService(ForeignRegistration declared, double weight, Map<String, String> details,
+        List<DeclaredCheck> checks) {
     /** The address from which it was registered with the agent. */
     static final String AGENT = "agent";
 
@@ -60,8 +61,9 @@ record DeclaredService(Declared declared, double weight, Map<String, String> det
         }
         Map<String, String> details = new HashMap<>(ConsulTraits.details(instance));
         details.keySet().removeIf(name -> name.startsWith("check."));
-        return Optional.of(new DeclaredService(Declared.of(instance), instance.registration().traits().weight(),
-                details, DeclaredCheck.of(instance)));
+        return Optional
+                .of(new DeclaredService(ForeignRegistration.of(instance), instance.registration().traits().weight(),
+                        details, DeclaredCheck.of(instance)));
     }
 
     static String idAlias(String id) {
@@ -119,7 +121,7 @@ record DeclaredService(Declared declared, double weight, Map<String, String> det
         meta.forEach((name, value) -> changed.put(ConsulTraits.NODE_META_PREFIX + name, value));
         changed.put(ConsulTraits.NODE, node);
         boolean moves = declared.host().equals(changed.put(ConsulTraits.NODE_ADDRESS, address));
-        return new DeclaredService(new Declared(declared.service(), id(), moves ? address : declared.host(),
+        return new DeclaredService(new ForeignRegistration(declared.service(), id(), moves ? address : declared.host(),
                 declared.port(), declared.tags(), declared.metadata()), weight, changed, checks);
     }
 

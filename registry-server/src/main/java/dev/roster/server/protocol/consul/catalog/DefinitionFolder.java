@@ -36,9 +36,9 @@ public final class DefinitionFolder {
     private final Path folder;
     private final Registrar registrar;
     private final CheckReader checks;
-    private final Troubles troubles;
+    private final OperatorWarnings troubles;
 
-    DefinitionFolder(Path folder, Registrar registrar, CheckReader checks, Troubles troubles) {
+    DefinitionFolder(Path folder, Registrar registrar, CheckReader checks, OperatorWarnings troubles) {
         this.folder = folder;
         this.registrar = registrar;
         this.checks = checks;
@@ -66,7 +66,8 @@ public final class DefinitionFolder {
                     .map(RegisteredInstance::key).filter(key -> !kept.contains(key))
                     .forEach(key -> audited("instance.deregister", key, () -> registrar.deregister(CALLER, key)));
         } catch (IOException e) {
-            troubles.note(Troubles.Kind.BROKEN_DEFINITIONS, CALLER, "the services stay as they are. " + e.getMessage());
+            troubles.note(OperatorWarnings.Kind.BROKEN_DEFINITIONS, CALLER,
+                    "the services stay as they are. " + e.getMessage());
         }
     }
 
@@ -82,7 +83,7 @@ public final class DefinitionFolder {
             troubles.noteUnsupported(CALLER, service.checks());
         } catch (RegistryException | InvalidArgumentException | StateFullException e) {
             // The round goes on: its removals may make the room that is missing.
-            troubles.note(Troubles.Kind.REFUSED_REGISTRATION, CALLER,
+            troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, CALLER,
                     service.id() + " is not registered as its file says: " + e.getMessage());
         }
     }

@@ -10,8 +10,8 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.filter.Filter;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.Objects;
 import java.util.Set;
@@ -75,7 +75,7 @@ final class Lookups {
         return Endpoint.async("GET", "/v1/" + path, open ? read.open() : read, (caller, request) -> {
             // Strangers may neither wait nor have anything computed.
             if (!open || Stream.of("index", "hash", "filter").anyMatch(request::has)) {
-                caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+                caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
             }
             return answer(caller, request, lookup);
         });
@@ -95,7 +95,7 @@ final class Lookups {
         LongFunction<CompletableFuture<?>> change = _ -> Objects.requireNonNull(last.getAndSet(null)).change()
                 .apply(index);
         // A stranger's answer is empty however fresh it is.
-        return caller.rights().allowSomewhere(Role.READER, namespace, Place.Kind.SERVICES)
+        return caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)
                 ? queries.answer(request, read, change)
                 : queries.answerLocally(request, read, change);
     }

@@ -10,8 +10,8 @@ import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.List;
 import java.util.function.Predicate;
@@ -45,7 +45,7 @@ final class Registrar {
 
     /** Returns all that any member has acknowledged, to a caller who may change something. */
     RegistrySnapshot forChange(Caller caller) {
-        caller.requireSomewhere(Role.APPLICATION, namespace, Place.Kind.SERVICES);
+        caller.requireSomewhere(Role.APPLICATION, namespace, AccessScope.Kind.SERVICES);
         return RegistryIndex.await(index.linearizable(caller));
     }
 

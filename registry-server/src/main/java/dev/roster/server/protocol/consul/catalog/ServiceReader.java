@@ -4,7 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +50,8 @@ final class ServiceReader {
             throw new ConsulError(400,
                     "Invalid service address \"" + address + "\": set Address to where others reach the service");
         }
-        Declared declared = new Declared(name, textOr(fields, "ID", name), address, number(fields, "Port", 0, MAX_PORT),
+        ForeignRegistration declared = new ForeignRegistration(name, textOr(fields, "ID", name), address,
+                number(fields, "Port", 0, MAX_PORT),
                 fields.texts("Tags"), fields.textMap("Meta"));
         int weight = fields.object("Weights").map(weights -> number(weights, "Passing", 1, MAX_WEIGHT)).orElse(1);
         return new DeclaredService(declared, weight, details(fields), List.of());

@@ -4,7 +4,7 @@ import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.Declared;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
@@ -28,13 +28,13 @@ final class ShownInstance {
     static final String MAINTENANCE_TYPE = "maintenance";
 
     private final RegisteredInstance instance;
-    private final Declared declared;
+    private final ForeignRegistration declared;
     private final Map<String, String> details;
     private final String node;
 
     ShownInstance(RegisteredInstance instance) {
         this.instance = instance;
-        this.declared = Declared.shown(instance);
+        this.declared = ForeignRegistration.shown(instance);
         this.details = ConsulTraits.details(instance);
         this.node = ConsulTraits.node(instance);
     }

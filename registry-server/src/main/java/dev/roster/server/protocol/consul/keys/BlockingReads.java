@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.consul.keys;
 
-import dev.roster.server.kv.entries.IndexedRead;
+import dev.roster.server.kv.consul.IndexedRead;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.consul.keys;
 
-import dev.roster.server.kv.entries.Entry;
-import dev.roster.server.kv.entries.Step;
-import dev.roster.server.kv.entries.Verdict;
+import dev.roster.server.kv.consul.Entry;
+import dev.roster.server.kv.consul.Step;
+import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.consul.ConsulError;
 import tools.jackson.core.JsonGenerator;
 
@@ -37,8 +37,8 @@ final class EntryJson {
         }
     }
 
-    static String explain(Step step, Verdict.Failure failure) {
-        if (failure.reason() == Verdict.Reason.NO_SESSION) {
+    static String explain(Step step, TransactionResult.Failure failure) {
+        if (failure.reason() == TransactionResult.Reason.NO_SESSION) {
             return step.session().isEmpty() ? "missing session" : "invalid session " + quoted(step.session());
         }
         String key = "key " + quoted(step.key());
@@ -47,7 +47,9 @@ final class EntryJson {
             case CAS -> "failed to set " + key + ", index is stale";
             case DELETE_CAS -> "failed to delete " + key + ", index is stale";
             case LOCK -> "failed to lock " + key
-                    + (failure.reason() == Verdict.Reason.LOCK_DELAY ? " due to lock delay" : ", lock is already held");
+                    + (failure.reason() == TransactionResult.Reason.LOCK_DELAY
+                            ? " due to lock delay"
+                            : ", lock is already held");
             case UNLOCK -> "failed to unlock " + key + ", lock isn't held, or is held by another session";
             case CHECK_INDEX -> found == null
                     ? "failed to check index, " + key + " doesn't exist"

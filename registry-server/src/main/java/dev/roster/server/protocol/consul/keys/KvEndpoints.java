@@ -5,12 +5,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.api.kv.KeyText;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.kv.entries.Entries;
-import dev.roster.server.kv.entries.Entry;
-import dev.roster.server.kv.entries.EntryTransactions;
-import dev.roster.server.kv.entries.Step;
-import dev.roster.server.kv.entries.Step.Verb;
-import dev.roster.server.kv.entries.Verdict;
+import dev.roster.server.kv.consul.Entries;
+import dev.roster.server.kv.consul.Entry;
+import dev.roster.server.kv.consul.EntryTransactions;
+import dev.roster.server.kv.consul.Step;
+import dev.roster.server.kv.consul.Step.Verb;
+import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
@@ -125,8 +125,8 @@ public final class KvEndpoints {
         if (SPARE_SLASHES.matcher(step.key()).find()) {
             throw ConsulError.invalid("key", step.key(), "a name before each slash");
         }
-        List<Verdict.Failure> failures = transactions.commit(caller, List.of(step), false).failures();
-        if (!failures.isEmpty() && failures.getFirst().reason() == Verdict.Reason.NO_SESSION) {
+        List<TransactionResult.Failure> failures = transactions.commit(caller, List.of(step), false).failures();
+        if (!failures.isEmpty() && failures.getFirst().reason() == TransactionResult.Reason.NO_SESSION) {
             throw new ConsulError(500, EntryJson.explain(step, failures.getFirst()));
         }
         return Reply.of(failures.isEmpty());

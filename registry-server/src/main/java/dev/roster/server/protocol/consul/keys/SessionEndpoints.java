@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.consul.keys;
 
-import dev.roster.server.kv.entries.EntrySessions;
-import dev.roster.server.kv.entries.Session;
+import dev.roster.server.kv.consul.EntrySessions;
+import dev.roster.server.kv.consul.Session;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.consul.keys;
 
-import dev.roster.server.kv.entries.Session;
+import dev.roster.server.kv.consul.Session;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.protocol.consul.Reply;

@@ -2,11 +2,11 @@ package dev.roster.server.protocol.consul.keys;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.kv.entries.Entry;
-import dev.roster.server.kv.entries.EntryTransactions;
-import dev.roster.server.kv.entries.Step;
-import dev.roster.server.kv.entries.Step.Verb;
-import dev.roster.server.kv.entries.Verdict;
+import dev.roster.server.kv.consul.Entry;
+import dev.roster.server.kv.consul.EntryTransactions;
+import dev.roster.server.kv.consul.Step;
+import dev.roster.server.kv.consul.Step.Verb;
+import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
@@ -50,7 +50,7 @@ public final class TxnEndpoint {
 
     private Reply commit(Caller caller, Request request) {
         List<Step> steps = read(Fields.parseList(request.body()));
-        Verdict verdict = transactions.commit(caller, steps, request.isStale());
+        TransactionResult verdict = transactions.commit(caller, steps, request.isStale());
         Reply reply = verdict.failures().isEmpty()
                 ? Reply.written(json -> writeResults(json, verdict))
                 : Reply.written(json -> writeErrors(json, steps, verdict)).withStatus(409);
@@ -92,7 +92,7 @@ public final class TxnEndpoint {
         }
     }
 
-    private static void writeResults(JsonGenerator json, Verdict verdict) {
+    private static void writeResults(JsonGenerator json, TransactionResult verdict) {
         json.writeStartObject().writeArrayPropertyStart("Results");
         for (Entry entry : verdict.results()) {
             EntryJson.write(json.writeStartObject().writeName("KV"), entry);
@@ -101,9 +101,9 @@ public final class TxnEndpoint {
         json.writeEndArray().writeNullProperty("Errors").writeEndObject();
     }
 
-    private static void writeErrors(JsonGenerator json, List<Step> steps, Verdict verdict) {
+    private static void writeErrors(JsonGenerator json, List<Step> steps, TransactionResult verdict) {
         json.writeStartObject().writeNullProperty("Results").writeArrayPropertyStart("Errors");
-        for (Verdict.Failure failure : verdict.failures()) {
+        for (TransactionResult.Failure failure : verdict.failures()) {
             json.writeStartObject().writeNumberProperty("OpIndex", failure.step())
                     .writeStringProperty("What", EntryJson.explain(steps.get(failure.step()), failure))
                     .writeEndObject();

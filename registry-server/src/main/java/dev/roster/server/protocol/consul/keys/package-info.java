@@ -1,4 +1,4 @@
-/** Consul's keys, sessions and transactions by HTTP. Their rules are in {@code kv.entries}. */
+/** Consul's keys, sessions and transactions by HTTP. Their rules are in {@code kv.consul}. */
 @NullMarked
 package dev.roster.server.protocol.consul.keys;
 

@@ -3,7 +3,7 @@ package dev.roster.server.protocol.etcd.v2;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.Ids;
 import dev.roster.server.protocol.port.HttpExchange;
@@ -19,10 +19,10 @@ final class Calls {
 
     static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
 
-    private final Gate gate;
+    private final CallPipeline gate;
     private final ClusterView cluster;
 
-    Calls(Gate gate, ClusterView cluster) {
+    Calls(CallPipeline gate, ClusterView cluster) {
         this.gate = gate;
         this.cluster = cluster;
     }

@@ -3,8 +3,8 @@ package dev.roster.server.protocol.etcd.v2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.kv.nodes.NodeTree;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.kv.etcd2.NodeTree;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
@@ -31,7 +31,8 @@ public final class EtcdV2 {
     private final ProbeHandler probes;
 
     /** Makes the edge. */
-    public EtcdV2(Gate gate, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users, EtcdRoles roles,
+    public EtcdV2(CallPipeline gate, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
+            EtcdRoles roles,
             InstantSource clock) {
         Calls calls = new Calls(gate, cluster);
         StoreCounts counts = new StoreCounts();

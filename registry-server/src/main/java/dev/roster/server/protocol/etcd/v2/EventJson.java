@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.etcd.v2;
 
-import dev.roster.server.kv.nodes.Listing;
-import dev.roster.server.kv.nodes.Node;
-import dev.roster.server.kv.nodes.NodeEvent;
+import dev.roster.server.kv.etcd2.Listing;
+import dev.roster.server.kv.etcd2.Node;
+import dev.roster.server.kv.etcd2.NodeEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.etcd.v2;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.etcd.AdminException;
-import dev.roster.server.web.ProblemReport;
 
 /** A refusal anywhere but at {@code /v2/keys}: a status and a sentence. An ordinary answer, so it has no stack trace. */
 final class HttpError extends RuntimeException {
@@ -23,7 +23,7 @@ final class HttpError extends RuntimeException {
     }
 
     /** @param subject the member, user or role that the request names */
-    static HttpError of(Throwable failure, String subject, Gate gate) {
+    static HttpError of(Throwable failure, String subject, CallPipeline gate) {
         return switch (failure) {
             case HttpError error -> error;
             case AdminException refusal -> of(refusal, subject);

@@ -2,9 +2,9 @@ package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyException;
-import dev.roster.server.kv.nodes.NodeException;
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.kv.etcd2.NodeException;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A refusal at {@code /v2/keys}, in etcd's words. An ordinary answer, so it has no stack trace. */
@@ -63,7 +63,7 @@ final class KeyError extends RuntimeException {
         this.index = index;
     }
 
-    static KeyError of(Throwable failure, Gate gate) {
+    static KeyError of(Throwable failure, CallPipeline gate) {
         return switch (failure) {
             case KeyError error -> error;
             case NodeException refusal -> of(refusal);

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.etcd.v2;
 
-import dev.roster.server.kv.nodes.NodeChange;
-import dev.roster.server.kv.nodes.NodePath;
-import dev.roster.server.kv.nodes.NodeWatch;
+import dev.roster.server.kv.etcd2.NodeChange;
+import dev.roster.server.kv.etcd2.NodePath;
+import dev.roster.server.kv.etcd2.NodeWatch;
 
 /** What a request at {@code /v2/keys} asks for. */
 sealed interface KeyRequest {

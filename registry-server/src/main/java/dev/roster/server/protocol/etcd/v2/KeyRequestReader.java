@@ -1,11 +1,11 @@
 package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.kv.nodes.NodeChange;
-import dev.roster.server.kv.nodes.NodeChange.Condition;
-import dev.roster.server.kv.nodes.NodeChange.Content;
-import dev.roster.server.kv.nodes.NodePath;
-import dev.roster.server.kv.nodes.NodeWatch;
+import dev.roster.server.kv.etcd2.NodeChange;
+import dev.roster.server.kv.etcd2.NodeChange.Condition;
+import dev.roster.server.kv.etcd2.NodeChange.Content;
+import dev.roster.server.kv.etcd2.NodePath;
+import dev.roster.server.kv.etcd2.NodeWatch;
 import dev.roster.server.protocol.etcd.v2.KeyError.Code;
 import dev.roster.server.protocol.port.HttpExchange;
 import java.time.Duration;

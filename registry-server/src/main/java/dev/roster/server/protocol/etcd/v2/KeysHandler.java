@@ -7,15 +7,15 @@ import dev.roster.api.kv.KeyText;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.kv.nodes.NodeChange;
-import dev.roster.server.kv.nodes.NodeEvent;
-import dev.roster.server.kv.nodes.NodePath;
-import dev.roster.server.kv.nodes.NodeTree;
-import dev.roster.server.kv.nodes.NodeWatch;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.kv.etcd2.NodeChange;
+import dev.roster.server.kv.etcd2.NodeEvent;
+import dev.roster.server.kv.etcd2.NodePath;
+import dev.roster.server.kv.etcd2.NodeTree;
+import dev.roster.server.kv.etcd2.NodeWatch;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
-import dev.roster.server.web.ProblemTable;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +31,13 @@ final class KeysHandler {
             .needs(Tree.WRITE);
 
     private final NodeTree tree;
-    private final Gate gate;
+    private final CallPipeline gate;
     private final ClusterView cluster;
     private final StoreCounts counts;
     private final InstantSource clock;
-    private final WatchAnswer.Encoder encoder = new WatchAnswer.Encoder();
+    private final WatchResponse.Encoder encoder = new WatchResponse.Encoder();
 
-    KeysHandler(NodeTree tree, Gate gate, ClusterView cluster, StoreCounts counts, InstantSource clock) {
+    KeysHandler(NodeTree tree, CallPipeline gate, ClusterView cluster, StoreCounts counts, InstantSource clock) {
         this.tree = tree;
         this.gate = gate;
         this.cluster = cluster;
@@ -103,7 +103,7 @@ final class KeysHandler {
     }
 
     private CompletableFuture<?> watch(HttpExchange exchange, KeyRequest.Wait wait) {
-        WatchAnswer answer = new WatchAnswer(exchange, wait.stream(), encoder);
+        WatchResponse answer = new WatchResponse(exchange, wait.stream(), encoder);
         CompletableFuture<Boolean> call = gate.call(WATCH, exchange, exchange.credentials(), caller -> {
             NodeWatch watch = tree.watch(caller, wait.scope(), answer::wake);
             return answer.begin(watch, headers(watch.opened()));

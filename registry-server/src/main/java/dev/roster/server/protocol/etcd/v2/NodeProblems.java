@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.etcd.v2;
 
-import dev.roster.server.kv.nodes.NodeException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemMapping;
-import dev.roster.server.web.ProblemReport;
+import dev.roster.server.kv.etcd2.NodeException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemMapping;
+import dev.roster.server.problem.ProblemReport;
 
 /** Names the refusals of the tree in metrics and the audit log, where a missing key is not to look like a failure of the server. */
 public final class NodeProblems implements ProblemMapping<NodeException> {

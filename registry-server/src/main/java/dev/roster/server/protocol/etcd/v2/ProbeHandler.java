@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.port.HttpExchange;

@@ -5,8 +5,8 @@ import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdRoles.Permission;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
 import java.util.List;
@@ -44,7 +44,7 @@ final class RolesHandler {
 
     /** Returns a role with its permissions. A refusal names the role, also where a request is about a user. */
     JsonNode get(Caller caller, String role) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         try {
             List<Permission> permissions = role.equals(EtcdRoles.ROOT) ? OF_ROOT : roles.permissions(caller, role);
             return Json.object().put("role", role).set("permissions", PathPatterns.of(permissions).toJson());
@@ -97,7 +97,7 @@ final class RolesHandler {
     }
 
     private static void requireChangeable(Caller caller, String role) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (role.equals(EtcdRoles.ROOT)) {
             throw HttpError.ofAuth(403, "Cannot modify role root: is root role.");
         }

@@ -2,11 +2,11 @@ package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.Tree;
-import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.Ids;
 import dev.roster.server.protocol.port.HttpExchange;
-import dev.roster.server.security.Place;
+import dev.roster.server.security.AccessScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,7 +89,7 @@ final class StatsHandler {
     private void answer(HttpExchange exchange, Function<ClusterView.ClusterState, JsonNode> stats) {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, STATS, caller -> {
-                caller.requireSomewhere(Tree.READ, tree.namespace(), Place.Kind.KV);
+                caller.requireSomewhere(Tree.READ, tree.namespace(), AccessScope.Kind.KV);
                 return Reply.json(200, stats.apply(cluster.state()));
             });
         }

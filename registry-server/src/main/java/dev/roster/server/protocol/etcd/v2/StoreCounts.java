@@ -2,7 +2,7 @@ package dev.roster.server.protocol.etcd.v2;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.roster.server.kv.nodes.NodeEvent;
+import dev.roster.server.kv.etcd2.NodeEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.EtcdUsers;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +66,7 @@ final class UsersHandler {
     }
 
     private JsonNode get(Caller caller, String user) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         Map<String, JsonNode> readRoles = new HashMap<>();
         return user.isEmpty()
                 ? Json.object().putPOJO("users",
@@ -83,7 +83,7 @@ final class UsersHandler {
     }
 
     private Reply put(Caller caller, String user, JsonNode body) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (!Json.text(body.path("user")).equals(user)) {
             throw new HttpError(400, "User JSON name does not match the name in the URL");
         }
@@ -135,7 +135,7 @@ final class UsersHandler {
     }
 
     private Reply delete(Caller caller, String user) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (!exists(caller, user)) {
             // etcd has no full stop here.
             throw HttpError.ofAuth(404, "User " + user + " does not exist");

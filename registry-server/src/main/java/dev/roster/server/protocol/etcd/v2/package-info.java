@@ -1,6 +1,6 @@
 /**
  * Version 2 of etcd's API, and the paths that probes ask, by HTTP as etcd 3.4 answers them. The rules of the keys are in
- * {@code kv.nodes}; members, users and roles are those that version 3 shows.
+ * {@code kv.etcd2}; members, users and roles are those that version 3 shows.
  */
 @NullMarked
 package dev.roster.server.protocol.etcd.v2;

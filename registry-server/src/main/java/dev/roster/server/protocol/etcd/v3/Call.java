@@ -84,7 +84,7 @@ public sealed interface Call<Q extends Message> {
         }
 
         /** Defines a call with any number of requests and responses. */
-        public Streaming<Q> stream(Operation operation, BiFunction<Caller, Responses, Conversation<Q>> opener) {
+        public Streaming<Q> stream(Operation operation, BiFunction<Caller, Responses, StreamHandler<Q>> opener) {
             return new Streaming<>(this, operation.lasting(), opener, null);
         }
     }
@@ -125,7 +125,7 @@ public sealed interface Call<Q extends Message> {
      * @param refusal the response to each request of a caller that is not known; null if the status of the call tells it
      */
     record Streaming<Q extends Message>(Signature<Q> signature, Operation operation,
-            BiFunction<Caller, Responses, Conversation<Q>> opener, @Nullable Function<Status, Message> refusal)
+            BiFunction<Caller, Responses, StreamHandler<Q>> opener, @Nullable Function<Status, Message> refusal)
             implements
                 Call<Q> {
 

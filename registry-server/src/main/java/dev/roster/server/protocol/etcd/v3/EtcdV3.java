@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.etcd.v3;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
@@ -32,7 +32,7 @@ public final class EtcdV3 {
     *
     * @param maxQueuedBytes most that large responses may take together before the port has them
     */
-    public static Routes routes(Gate gate, Headers headers, List<EtcdService> services, long maxQueuedBytes) {
+    public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, long maxQueuedBytes) {
         EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate),
                 new Semaphore(Math.clamp(maxQueuedBytes, 0, Integer.MAX_VALUE))));
         services.forEach(service -> service.calls().forEach(all::add));

@@ -3,10 +3,10 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/** The way from a {@link Conversation} to its client. Other threads than that of the connection may only {@link #execute}. */
+/** The way from a {@link StreamHandler} to its client. Other threads than that of the connection may only {@link #execute}. */
 public interface Responses extends Executor {
 
-    /** Tells whether the client keeps up. If not, send only what cannot wait for {@link Conversation#onReady}. */
+    /** Tells whether the client keeps up. If not, send only what cannot wait for {@link StreamHandler#onReady}. */
     boolean isReady();
 
     /** Has the stream wait for its own client only, also while others make memory short. For small responses that cannot wait. */

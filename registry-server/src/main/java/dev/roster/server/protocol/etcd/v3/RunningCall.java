@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,7 +22,7 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
     *
     * @param queuedBytes room for large responses on their way to the thread of their connection, where the port begins to count them
     */
-    record Context(Gate gate, Headers headers, Statuses statuses, Semaphore queuedBytes) {}
+    record Context(CallPipeline gate, Headers headers, Statuses statuses, Semaphore queuedBytes) {}
 
     final Context context;
     final Transport transport;

@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
     /** Holds the caller's share of streams until it is completed. */
     private final CompletableFuture<Boolean> lifetime = new CompletableFuture<>();
 
-    private @Nullable Conversation<Q> conversation;
+    private @Nullable StreamHandler<Q> conversation;
     private @Nullable Future<?> clock;
     private boolean requested;
     private boolean lastReceived;
@@ -55,7 +55,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
         });
     }
 
-    private void begin(Conversation<Q> opened) {
+    private void begin(StreamHandler<Q> opened) {
         conversation = opened;
         clock = transport.peer().executor().scheduleWithFixedDelay(() -> run(() -> onSecond(opened)), 1, 1,
                 TimeUnit.SECONDS);
@@ -77,7 +77,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
         }
     }
 
-    private void onSecond(Conversation<Q> opened) {
+    private void onSecond(StreamHandler<Q> opened) {
         secondsWithoutLeader = lacksLeader() ? secondsWithoutLeader + 1 : 0;
         if (secondsWithoutLeader > LEADERLESS_SECONDS) {
             close(Statuses.NO_LEADER);
@@ -169,7 +169,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
     }
 
     /** Refuses each request. A status right behind the refusal would overtake it within the client, which then would not sign in. */
-    private final class Refusing implements Conversation<Q> {
+    private final class Refusing implements StreamHandler<Q> {
         private final Message refusal;
         private final Status status;
         private int seconds;

@@ -6,7 +6,9 @@ import dev.roster.server.kv.KeyException.DuplicateKeyException;
 import dev.roster.server.kv.KeyException.NotLeaderException;
 import dev.roster.server.kv.KeyException.QuotaExceededException;
 import dev.roster.server.kv.KeyException.TooManyWatchesException;
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.KeyNotFoundException;
@@ -14,8 +16,6 @@ import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.web.ProblemReport;
-import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +51,10 @@ public final class Statuses {
 
     private static final Status NO_SPACE = etcd(Status.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
 
-    private final Gate gate;
+    private final CallPipeline gate;
 
     /** Takes the gate that knows the failures which all protocols have. */
-    public Statuses(Gate gate) {
+    public Statuses(CallPipeline gate) {
         this.gate = gate;
     }
 

@@ -6,7 +6,8 @@ import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.transfer.NacosName;
-import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Calls;
@@ -15,7 +16,6 @@ import dev.roster.server.protocol.nacos.NacosError;
 import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.security.Caller;
-import dev.roster.server.web.ProblemKind;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,7 @@ public final class ConfigCalls implements Calls {
      *
      * @param readers runs tasks that may wait: one at a time for each call or pattern
      */
-    public ConfigCalls(NacosItems items, NacosPublisher publisher, ItemSignals signals, HeavyWork heavy,
+    public ConfigCalls(NacosItems items, NacosPublisher publisher, ItemSignals signals, FairCpuExecutor heavy,
             Executor readers, MeterRegistry meters) {
         this.configs = new Configs(items, publisher, heavy, readers, meters);
         this.signals = signals;

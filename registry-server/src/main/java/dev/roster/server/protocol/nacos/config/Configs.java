@@ -2,6 +2,7 @@ package dev.roster.server.protocol.nacos.config;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
@@ -14,7 +15,7 @@ import dev.roster.server.config.nacos.NacosPublisher.Edit;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.NacosName;
-import dev.roster.server.heavy.HeavyWork;
+import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
@@ -23,7 +24,6 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.CallerQuota;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
@@ -69,7 +69,7 @@ final class Configs {
 
     private final NacosItems items;
     private final NacosPublisher publisher;
-    private final HeavyWork heavy;
+    private final FairCpuExecutor heavy;
     private final Executor readers;
     private final Counter withheld;
     private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
@@ -80,7 +80,7 @@ final class Configs {
 
     private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
 
-    Configs(NacosItems items, NacosPublisher publisher, HeavyWork heavy, Executor readers, MeterRegistry meters) {
+    Configs(NacosItems items, NacosPublisher publisher, FairCpuExecutor heavy, Executor readers, MeterRegistry meters) {
         this.items = items;
         this.publisher = publisher;
         this.heavy = heavy;

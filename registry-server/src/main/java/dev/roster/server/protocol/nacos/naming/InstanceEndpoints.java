@@ -2,6 +2,7 @@ package dev.roster.server.protocol.nacos.naming;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Calls;
@@ -19,7 +20,6 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,18 +4,18 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.Namespaces;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class Lookups {
     }
 
     RegistryIndex index(Caller caller, NamespaceName namespace) {
-        caller.requireSomewhere(Role.READER, namespace, Place.Kind.SERVICES);
+        caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         Set<NamespaceName> indexed = indexes.namespaces();
         if (!indexed.contains(namespace)) {
             int count = indexed.size();

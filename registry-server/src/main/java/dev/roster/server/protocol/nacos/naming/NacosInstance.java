@@ -2,6 +2,9 @@ package dev.roster.server.protocol.nacos.naming;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
@@ -9,9 +12,9 @@ import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.Declared;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
@@ -19,9 +22,6 @@ import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.Traits;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -106,7 +106,7 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
 
     /** Returns an instance of any origin as consumers are to see it. */
     static NacosInstance shown(RegisteredInstance instance) {
-        Map<String, String> metadata = new TreeMap<>(Declared.shown(instance).metadata());
+        Map<String, String> metadata = new TreeMap<>(ForeignRegistration.shown(instance).metadata());
         if (instance.registration().endpoint().secure()) {
             metadata.putIfAbsent("secure", "true");
         }
@@ -175,7 +175,7 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
 
     private static NacosInstance registered(RegisteredInstance instance) {
         return of(instance, instance.registration().traits().weight(), instance.registration().status(),
-                Declared.of(instance).metadata());
+                ForeignRegistration.of(instance).metadata());
     }
 
     private static NacosInstance of(RegisteredInstance instance, double weight, InstanceStatus status,
@@ -210,7 +210,8 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
     }
 
     private Registration registration(@Nullable Duration ttl, List<Check> checks, Map<String, String> details) {
-        Declared declared = new Declared(service.key(NamespaceName.DEFAULT).name().value(), address.toString(),
+        ForeignRegistration declared = new ForeignRegistration(service.key(NamespaceName.DEFAULT).name().value(),
+                address.toString(),
                 address.ip, address.port, List.of(), metadata);
         // Where there is a check, that says whether it is healthy.
         InstanceStatus health = healthy || !checks.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN;

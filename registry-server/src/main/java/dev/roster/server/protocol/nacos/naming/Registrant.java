@@ -1,13 +1,13 @@
 package dev.roster.server.protocol.nacos.naming;
 
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

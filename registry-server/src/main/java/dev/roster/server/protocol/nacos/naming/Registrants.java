@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.nacos.naming;
 
-import dev.roster.server.protocol.Gate;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.naming.Registrant.Held;
 import dev.roster.server.registry.InstanceKey;
@@ -33,7 +33,7 @@ public final class Registrants {
     private static final Logger log = LoggerFactory.getLogger(Registrants.class);
 
     private final ServiceCatalog catalog;
-    private final Gate gate;
+    private final CallPipeline gate;
     private final Executor threads;
     private final LongSupplier nanoTime;
     private final Counter restored;
@@ -41,7 +41,7 @@ public final class Registrants {
     private volatile long renewedAtNanos;
 
     /** Makes it, with threads that may wait for the store. */
-    public Registrants(ServiceCatalog catalog, Gate gate, Executor threads, MeterRegistry meters) {
+    public Registrants(ServiceCatalog catalog, CallPipeline gate, Executor threads, MeterRegistry meters) {
         this.catalog = catalog;
         this.gate = gate;
         this.threads = threads;

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.nacos.naming;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Calls;
@@ -16,7 +17,6 @@ import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.web.ProblemKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

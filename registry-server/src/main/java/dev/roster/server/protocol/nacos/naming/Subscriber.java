@@ -1,14 +1,14 @@
 package dev.roster.server.protocol.nacos.naming;
 
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.Push;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
-import dev.roster.server.web.ProblemException;
-import dev.roster.server.web.ProblemKind;
-import dev.roster.server.web.ProblemReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -181,7 +181,7 @@ class AgentTest extends CatalogServerTest {
     void otherAddressesAreOtherAgentsUnlessOneIsShared() {
         register("'Name':'$','Address':'127.0.0.2'");
         register("'Name':'$','ID':'$direct'");
-        Troubles troubles = new Troubles(new SimpleMeterRegistry());
+        OperatorWarnings troubles = new OperatorWarnings(new SimpleMeterRegistry());
         Caller elsewhere = caller("admin", "127.0.0.9");
         RegistrySnapshot seen = snapshot(elsewhere);
         String alias = DeclaredService.idAlias(name);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.ServerTest;
-import dev.roster.server.kv.entries.Entry;
+import dev.roster.server.kv.consul.Entry;
 import dev.roster.server.protocol.Protocol;
 import java.io.IOException;
 import java.net.URI;

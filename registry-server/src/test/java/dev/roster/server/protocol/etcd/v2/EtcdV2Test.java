@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.server.ServerTest;
-import dev.roster.server.kv.nodes.NodeTree;
+import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

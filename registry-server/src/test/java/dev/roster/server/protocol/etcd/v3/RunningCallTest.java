@@ -9,8 +9,8 @@ import dev.roster.etcd.HeaderResponse;
 import dev.roster.etcd.KeyValuePair;
 import dev.roster.server.ServerTest;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.protocol.Gate;
-import dev.roster.server.protocol.Gates;
+import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.Protocol;
@@ -64,7 +64,7 @@ class RunningCallTest extends ServerTest {
     private long held;
 
     @Autowired
-    private Gates gates;
+    private CallPipelines gates;
 
     @AutoClose("shutdownNow")
     private final ScheduledExecutorService loop = new ScheduledThreadPoolExecutor(0) {
@@ -205,7 +205,7 @@ class RunningCallTest extends ServerTest {
     private Call.Streaming<EmptyRequest> echo() {
         return CALL.stream(READ, (_, responses) -> {
             responses.hold(100);
-            return new Conversation<>() {
+            return new StreamHandler<>() {
                 @Override
                 public void onRequest(EmptyRequest request) {
                     responses.send(request);
@@ -220,7 +220,7 @@ class RunningCallTest extends ServerTest {
     }
 
     private RunningCall<EmptyRequest> start(Call<EmptyRequest> call) {
-        Gate gate = gates.of(Protocol.ETCD);
+        CallPipeline gate = gates.of(Protocol.ETCD);
         Headers headers = new Headers(() -> new ClusterState("c", "m", leader, 1, 1, List.of(), 1, true), () -> 1,
                 nanos::get);
         RunningCall<EmptyRequest> running = RunningCall.of(

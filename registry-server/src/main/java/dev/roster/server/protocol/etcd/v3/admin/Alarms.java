@@ -9,8 +9,8 @@ import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.cluster.UsageSurvey.Usage;
 import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.Ids;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -46,7 +46,7 @@ public final class Alarms {
         if (request.getAction() == AlarmRequest.Action.GET) {
             return AlarmResponse.newBuilder().addAllAlarms(raised(request.getAlarm())).build();
         }
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (request.getAction() != AlarmRequest.Action.DEACTIVATE) {
             throw AdminException.unsupported("alarms tell what members measure, and cannot be raised by hand");
         }

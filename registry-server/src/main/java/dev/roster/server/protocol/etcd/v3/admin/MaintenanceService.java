@@ -19,8 +19,8 @@ import dev.roster.server.protocol.etcd.Ids;
 import dev.roster.server.protocol.etcd.v3.Call;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.Headers;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Revision;
 import io.grpc.Status;
@@ -101,7 +101,7 @@ public final class MaintenanceService implements EtcdService {
 
     /** The state is in memory and every snapshot is written anew, so there are never free pages to give back. */
     private static Message defragment(Caller caller) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return HeaderResponse.getDefaultInstance();
     }
 

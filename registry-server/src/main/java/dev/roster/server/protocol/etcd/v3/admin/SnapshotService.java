@@ -4,14 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.roster.etcd.EmptyRequest;
 import dev.roster.etcd.SnapshotResponse;
-import dev.roster.server.cluster.BackupTrailer;
-import dev.roster.server.cluster.Backups;
+import dev.roster.server.backup.BackupTrailer;
+import dev.roster.server.backup.Backups;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.v3.Call;
 import dev.roster.server.protocol.etcd.v3.EtcdException;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Place;
 import dev.roster.server.security.Role;
 import io.grpc.Status;
 import java.io.Closeable;
@@ -60,7 +60,7 @@ public final class SnapshotService implements EtcdService {
     }
 
     void send(Caller caller, Consumer<Message> client) {
-        caller.require(Role.ADMIN, Place.EVERYWHERE);
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (!turn.tryAcquire()) {
             throw exhausted("this member is sending another snapshot; try again, or ask another member");
         }

@@ -17,14 +17,15 @@ import dev.roster.server.kv.KeyElections;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.LeaderWatch;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.v3.Call;
-import dev.roster.server.protocol.etcd.v3.Conversation;
 import dev.roster.server.protocol.etcd.v3.EtcdException;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Responses;
 import dev.roster.server.protocol.etcd.v3.Statuses;
+import dev.roster.server.protocol.etcd.v3.StreamHandler;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
@@ -32,7 +33,6 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
-import dev.roster.server.web.ProblemTable;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +171,7 @@ public final class ConcurrencyService implements EtcdService {
     }
 
     /** Tells who leads an election, and then each new leader and each value that one proclaims. */
-    private final class Observation implements Conversation<LeaderRequest> {
+    private final class Observation implements StreamHandler<LeaderRequest> {
         private final Caller caller;
         private final Responses responses;
         private @Nullable LeaderWatch watch;

@@ -8,10 +8,10 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyException.TooManyWatchesException;
 import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.kv.KeyWatch;
-import dev.roster.server.protocol.etcd.v3.Conversation;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Responses;
 import dev.roster.server.protocol.etcd.v3.Statuses;
+import dev.roster.server.protocol.etcd.v3.StreamHandler;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Clients resume after the revision of a progress response. For a whole stream that must be one up to which every watcher has told all,
  * and beyond which none has told anything. So while such a response is owed, watchers read up to its revision and no further.
  */
-final class EtcdWatchStream implements Conversation<WatchRequest> {
+final class EtcdWatchStream implements StreamHandler<WatchRequest> {
 
     /**
      * How often a quiet watcher that asks for it is told how far it is. etcd waits ten minutes, but here the history may be over by then

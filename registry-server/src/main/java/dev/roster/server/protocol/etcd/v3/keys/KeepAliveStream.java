@@ -2,8 +2,8 @@ package dev.roster.server.protocol.etcd.v3.keys;
 
 import com.google.protobuf.Message;
 import dev.roster.etcd.LeaseRef;
-import dev.roster.server.protocol.etcd.v3.Conversation;
 import dev.roster.server.protocol.etcd.v3.Responses;
+import dev.roster.server.protocol.etcd.v3.StreamHandler;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.function.Function;
  * Answers keep-alives in the order of their requests. All leases of a client share one stream, and each answer waits for the leader, so
  * many are under way at a time. A failure ends the stream: a time to live of 0 would make the client give its lease up.
  */
-final class KeepAliveStream implements Conversation<LeaseRef> {
+final class KeepAliveStream implements StreamHandler<LeaseRef> {
 
     /** The leader answers ten times a second, so this is enough for 100,000 leases of 10 s. */
     static final int MAX_PENDING = 4096;

@@ -1,0 +1,36 @@
+package dev.roster.server.admission;
+
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Refuses reads, on every edge, until this member has had all data once. While it replays its log it shows each state that there ever
+ * was, beginning with an empty one. Thread-safe.
+ */
+public final class CatchUp {
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final BooleanSupplier caughtUp;
+    private volatile boolean done;
+
+    /** @param caughtUp is not asked again once it has said yes */
+    public CatchUp(BooleanSupplier caughtUp) {
+        this.caughtUp = caughtUp;
+    }
+
+    /** Throws {@code no-leader}, after which clients ask another member, unless this one has caught up. */
+    public void require() {
+        if (!done) {
+            if (!caughtUp.getAsBoolean()) {
+                throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
+                        "This member has not caught up since its start. Ask another one, or try again")
+                        .withRetryAfter(RETRY));
+            }
+            done = true;
+        }
+    }
+}

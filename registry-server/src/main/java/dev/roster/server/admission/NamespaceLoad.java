@@ -1,0 +1,87 @@
+package dev.roster.server.admission;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.security.Quotas;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToIntFunction;
+
+/**
+ * Bounds how much of something each namespace may have at the same time at this member, as its {@link NamespaceQuota} says. One without a
+ * limit is not counted. Thread-safe.
+ */
+public final class NamespaceLoad {
+    private final String what;
+    private final Quotas quotas;
+    private final ToIntFunction<NamespaceQuota> limit;
+    private final Duration retryAfter;
+    private final Counter refused;
+    private final ConcurrentHashMap<NamespaceName, Integer> taken = new ConcurrentHashMap<>();
+
+    /**
+     * Makes it.
+     *
+     * @param what what is counted, in the plural, such as {@code requests}
+     * @param limit finds the most of it in a quota
+     * @param retryAfter when it is worth while to try again
+     */
+    public NamespaceLoad(String what, Quotas quotas, ToIntFunction<NamespaceQuota> limit, Duration retryAfter,
+            MeterRegistry meters) {
+        this.what = what;
+        this.quotas = quotas;
+        this.limit = limit;
+        this.retryAfter = retryAfter;
+        this.refused = Counter.builder("roster.namespace.refused").tag("what", what)
+                .description("Refusals because a namespace had as much as its quota allows").register(meters);
+    }
+
+    /** Takes one in a namespace, as {@link #take(Collection)} does. */
+    public Runnable take(NamespaceName namespace) {
+        return limit.applyAsInt(quotas.of(namespace)) == NamespaceQuota.NONE ? () -> {} : take(List.of(namespace));
+    }
+
+    /**
+     * Takes one in each namespace.
+     *
+     * @return gives them back; it may be run twice
+     * @throws ProblemException if one has as many as it may, with status 429; nothing is taken then
+     */
+    public Runnable take(Collection<NamespaceName> namespaces) {
+        Set<NamespaceName> counted = new TreeSet<>();
+        for (NamespaceName namespace : new TreeSet<>(namespaces)) {
+            int most = limit.applyAsInt(quotas.of(namespace));
+            if (most == NamespaceQuota.NONE) {
+                continue;
+            }
+            counted.add(namespace);
+            if (taken.merge(namespace, 1, Integer::sum) > most) {
+                counted.forEach(this::give);
+                refused.increment();
+                throw new ProblemException(ProblemReport.of(ProblemKind.TOO_MANY_REQUESTS,
+                        "Namespace " + namespace + " may have " + most + " " + what + " at the same time at a member")
+                        .withRetryAfter(retryAfter));
+            }
+        }
+        AtomicBoolean given = new AtomicBoolean(counted.isEmpty());
+        return () -> {
+            if (!given.getAndSet(true)) {
+                counted.forEach(this::give);
+            }
+        };
+    }
+
+    private void give(NamespaceName namespace) {
+        taken.computeIfPresent(namespace, (_, count) -> count == 1 ? null : count - 1);
+    }
+}

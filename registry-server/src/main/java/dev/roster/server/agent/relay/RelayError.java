@@ -1,0 +1,50 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.api.Problem;
+import java.net.URI;
+import java.util.List;
+
+/** The agent itself does not carry a request out. It says so in the form and, where they fit, with the codes of the servers' problems. */
+final class RelayError extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final Kind kind;
+
+    enum Kind {
+        MALFORMED(400, "malformed-request", "The request is not valid HTTP"), //
+        UNAUTHENTICATED(401, "unauthenticated", "Valid credentials are needed"), //
+        CROSS_SITE(403, "cross-site-request", "A page of another site has made the request"), //
+        NOT_FOUND(404, "not-found", "There is nothing at this path"), //
+        TOO_LARGE(413, "body-too-large", "The body is too large"), //
+        OVERLOADED(503, "overloaded", "The agent has too much to do"), //
+        NO_SERVER(503, "no-server", "The agent reaches no server"), //
+        OUTCOME_UNKNOWN(503, "outcome-unknown", "The change may or may not have been made");
+
+        private final int status;
+        private final String code;
+        private final String title;
+
+        Kind(int status, String code, String title) {
+            this.status = status;
+            this.code = code;
+            this.title = title;
+        }
+    }
+
+    RelayError(Kind kind, String detail) {
+        super(detail, null, false, false);
+        this.kind = kind;
+    }
+
+    /** For an answer that has ended, or was found damaged, just when it was needed. */
+    static RelayError lostAnswer() {
+        return new RelayError(Kind.NO_SERVER, "No server answers, and the cache no longer has the answer");
+    }
+
+    Problem problem(String path) {
+        return new Problem(URI.create("https://roster.dev/problems/" + kind.code), kind.title, kind.status,
+                String.valueOf(getMessage()),
+                path, kind.code, null, kind == Kind.OUTCOME_UNKNOWN ? "unknown" : "not-done", List.of(), null, null,
+                null);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.api.config.ConfigClient;
+import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.ServiceDefinition;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.watch.ConfigState;
+import dev.roster.api.watch.WatchChange;
+import dev.roster.api.watch.WatchRequest;
+import dev.roster.api.watch.WatchSnapshot;
+import dev.roster.server.agent.Wire;
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.AnswerCache.Kept;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.ByteBufferBackedInputStream;
+
+/**
+ * What one stream follows, as the cache has it. Each service and item is an answer of its own, so that a program finds it whatever else it
+ * follows then. For one thread.
+ *
+ * <p>Gray releases choose by the client, so items are kept for each. An instance that the agent has not seen, such as one on a random port,
+ * gets those of the last instance with the same labels.
+ */
+final class StreamSubscriptions {
+    private final AnswerCache cache;
+    private final TokenIdentity holder;
+    private final String instance;
+
+    /** All that decides what an item looks like, but for the instance. */
+    private final String reader;
+
+    private final Map<Name, Slot> services = new LinkedHashMap<>();
+    private final Map<Name, Slot> items = new LinkedHashMap<>();
+    private long position;
+
+    private record Name(String namespace, String name) {
+        static Stream<Name> of(@Nullable List<WatchRequest.Target> targets) {
+            return Objects.requireNonNullElse(targets, List.<WatchRequest.Target>of()).stream().filter(Objects::nonNull)
+                    .map(target -> new Name(
+                            Objects.requireNonNullElse(target.namespace(), "default"),
+                            Objects.requireNonNullElse(target.name(), "")));
+        }
+
+        String path() {
+            return namespace + "/" + name;
+        }
+    }
+
+    /**
+     * A snapshot from the cache.
+     *
+     * @param age of its oldest part
+     */
+    record Remembered(WatchSnapshot snapshot, Duration age) {}
+
+    /** @param secrets how they are asked for */
+    StreamSubscriptions(AnswerCache cache, TokenIdentity holder, WatchRequest request, String secrets) {
+        this.cache = cache;
+        this.holder = holder;
+        ConfigClient client = Objects.requireNonNullElse(request.client(), new ConfigClient(null, null, null));
+        this.instance = Objects.requireNonNullElse(client.instance(), "");
+        this.reader = Wire.JSON.writeValueAsString(
+                List.of(secrets, instance.isEmpty(), Objects.requireNonNullElse(client.address(), ""),
+                        new TreeMap<>(Objects.requireNonNullElse(client.labels(), Map.<String, String>of()))));
+        this.position = Objects.requireNonNullElse(request.since(), 0L);
+        Name.of(request.services()).forEach(name -> services.put(name, holder.slot("service " + name.path())));
+        Name.of(request.configs()).forEach(name -> items.put(name, item(name, instance)));
+    }
+
+    private Slot item(Name name, String of) {
+        return holder.slot("item " + reader + " " + name.path() + " " + of);
+    }
+
+    private Slot lastInstance() {
+        return holder.slot("last instance " + reader);
+    }
+
+    /** Takes the first event of the stream. */
+    void begin(WatchSnapshot snapshot) {
+        keep(snapshot);
+        position = snapshot.revision();
+    }
+
+    /** Takes a snapshot that is at least as new as the stream is. */
+    void keep(WatchSnapshot snapshot) {
+        snapshot.services()
+                .forEach(one -> put(services.get(new Name(one.namespace(), one.service())), one, snapshot.revision()));
+        snapshot.configs()
+                .forEach(one -> put(items.get(new Name(one.namespace(), one.name())), one, snapshot.revision()));
+        noteInstance();
+    }
+
+    private void put(@Nullable Slot slot, Object state, long revision) {
+        if (slot != null) {
+            cache.put(slot, Wire.JSON.writeValueAsBytes(state), revision);
+        }
+    }
+
+    private void noteInstance() {
+        if (!items.isEmpty() && !instance.isEmpty()) {
+            cache.put(lastInstance(), instance.getBytes(StandardCharsets.UTF_8), 0);
+        }
+    }
+
+    /** Takes a change; one of nothing stands for progress. */
+    void apply(WatchChange change) {
+        Map<Name, UnaryOperator<byte[]>> ofServices = new HashMap<>();
+        Stream.concat(change.instances().stream().map(one -> new Name(one.namespace(), one.service())),
+                change.services().stream().map(one -> new Name(one.namespace(), one.service())))
+                .forEach(name -> ofServices.put(name, before -> changed(before, change)));
+        Map<Name, UnaryOperator<byte[]>> ofItems = new HashMap<>();
+        change.configs().forEach(
+                one -> ofItems.put(new Name(one.namespace(), one.name()), _ -> Wire.JSON.writeValueAsBytes(one)));
+        services.forEach((name, slot) -> cache.advance(slot, position, change.revision(), ofServices.get(name)));
+        items.forEach((name, slot) -> cache.advance(slot, position, change.revision(), ofItems.get(name)));
+        position = change.revision();
+        if (ofServices.isEmpty()) {
+            noteInstance();
+        }
+    }
+
+    private static byte[] changed(byte[] kept, WatchChange change) {
+        ServiceInstances before = Wire.JSON.readValue(kept, ServiceInstances.class);
+        Name name = new Name(before.namespace(), before.service());
+        Map<String, Instance> byId = new TreeMap<>();
+        before.instances().forEach(one -> byId.put(one.id(), one));
+        for (WatchChange.InstanceChange one : change.instances()) {
+            if (name.equals(new Name(one.namespace(), one.service()))) {
+                byId.compute(one.id(), (_, _) -> one.instance());
+            }
+        }
+        ServiceDefinition definition = before.definition();
+        for (WatchChange.ServiceChange one : change.services()) {
+            if (name.equals(new Name(one.namespace(), one.service()))) {
+                definition = one.definition();
+            }
+        }
+        return Wire.JSON.writeValueAsBytes(new ServiceInstances(name.namespace, name.name, change.revision(),
+                definition, List.copyOf(byId.values())));
+    }
+
+    /** Returns what the cache has, without the rest; empty if it has nothing. Its revision is 0, so that resuming from it misses nothing. */
+    Optional<Remembered> remembered() {
+        List<Kept> keptServices = services.values().stream().flatMap(slot -> cache.find(slot).stream()).toList();
+        List<Kept> keptItems = keptItems().stream().flatMap(slot -> cache.find(slot).stream()).toList();
+        return Stream.concat(keptServices.stream(), keptItems.stream()).map(Kept::age).max(Comparator.naturalOrder())
+                .map(age -> new Remembered(
+                        new WatchSnapshot(0, keptServices.stream().map(as(ServiceInstances.class)).toList(),
+                                keptItems.stream().map(as(ConfigState.class)).toList()),
+                        age));
+    }
+
+    /** Returns how many bytes the cache has for it, 0 if nothing. */
+    long keptBytes() {
+        return Stream.concat(services.values().stream(), keptItems().stream()).mapToLong(cache::sizeOf).sum();
+    }
+
+    private List<Slot> keptItems() {
+        String other = cache.find(lastInstance()).map(kept -> StandardCharsets.UTF_8.decode(kept.content()).toString())
+                .orElse(instance);
+        return items.entrySet().stream()
+                .map(one -> cache.has(one.getValue()) ? one.getValue() : item(one.getKey(), other)).toList();
+    }
+
+    private static <T> Function<Kept, T> as(Class<T> type) {
+        return kept -> Wire.JSON.readValue(new ByteBufferBackedInputStream(kept.content()), type);
+    }
+}

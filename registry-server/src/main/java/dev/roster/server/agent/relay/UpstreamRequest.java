@@ -1,0 +1,55 @@
+package dev.roster.server.agent.relay;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to whichever server answers.
+ *
+ * @param target path and query, percent-encoded
+ * @param headers all but {@code Authorization}
+ * @param authorization empty for none
+ * @param reads whether it changes nothing, so that it may be repeated
+ * @param patience how long the head of the answer may take; null for as long as the server is alive
+ */
+record UpstreamRequest(String method, String target, List<Map.Entry<String, String>> headers, String authorization,
+        BodyPublisher body,
+        boolean reads, @Nullable Duration patience) {
+
+    /** In the header {@code Via} of all that an agent sends. */
+    static final String VIA = "1.1 roster-agent";
+
+    static UpstreamRequest get(String target, String authorization, Duration patience) {
+        return new UpstreamRequest("GET", target, List.of(), authorization, BodyPublishers.noBody(), true, patience);
+    }
+
+    UpstreamRequest within(@Nullable Duration time) {
+        return new UpstreamRequest(method, target, headers, authorization, body, reads, time);
+    }
+
+    UpstreamRequest withBody(byte[] other) {
+        return new UpstreamRequest(method, target, headers, authorization, BodyPublishers.ofByteArray(other), reads,
+                patience);
+    }
+
+    HttpRequest to(URI server) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + target)).method(method, body)
+                .header("Via", VIA);
+        headers.forEach(header -> request.header(header.getKey(), header.getValue()));
+        if (!authorization.isEmpty()) {
+            request.header("Authorization", authorization);
+        }
+        return (patience == null ? request : request.timeout(patience)).build();
+    }
+
+    @Override
+    public String toString() {
+        return method + " " + target;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.Wire;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpHeaders;
+import tools.jackson.core.JacksonException;
+
+/**
+ * What a server answers, to be closed by whoever has asked.
+ *
+ * @param code of the problem, if the server is {@linkplain #isUnavailable unavailable}; else empty
+ * @param notDone whether that problem says that nothing was changed
+ */
+record UpstreamResponse(int status, HttpHeaders headers, InputStream body, String code,
+        boolean notDone) implements Closeable {
+    private static final int MAX_PROBLEM_BYTES = 64 * 1024;
+
+    /** Takes an answer. One that says that the server is unavailable is read at once, so that it holds no connection. */
+    static UpstreamResponse of(int status, HttpHeaders headers, InputStream body) throws IOException {
+        UpstreamResponse reply = new UpstreamResponse(status, headers, body, "", false);
+        if (!reply.isUnavailable()) {
+            return reply;
+        }
+        try (body) {
+            byte[] bytes = body.readNBytes(MAX_PROBLEM_BYTES);
+            return new UpstreamResponse(status, headers, new ByteArrayInputStream(bytes), field(bytes, "code"),
+                    field(bytes, "outcome").equals("not-done"));
+        }
+    }
+
+    private static String field(byte[] problem, String name) {
+        try {
+            return Wire.JSON.readTree(problem).path(name).stringValue("");
+        } catch (JacksonException e) {
+            // A proxy in front of the servers answers in words of its own.
+            return "";
+        }
+    }
+
+    /** Tells whether the server, or a proxy for it, says that it cannot serve now. */
+    boolean isUnavailable() {
+        return status >= 502;
+    }
+
+    /** Tells whether the cache may answer instead. A caller that is ahead of the servers has to learn that, as after a restore. */
+    boolean leavesItToTheCache() {
+        return isUnavailable() && !code.equals("revision-ahead");
+    }
+
+    String header(String name) {
+        return headers.firstValue(name).orElse("");
+    }
+
+    @Override
+    public void close() throws IOException {
+        body.close();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.roster.server.agent.services;
+
+import dev.roster.api.registry.CheckReportRequest;
+import dev.roster.client.ApiCall;
+import dev.roster.client.RosterClient;
+import dev.roster.client.RosterException;
+import dev.roster.client.RosterRejectedException;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.check.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the servers agree with what is wanted of one instance: registers it, sends heartbeats and the results of its checks, and removes it.
+ * A thread of its own does so, and tries again until it is done; that includes a removal during an outage. Thread-safe.
+ */
+final class InstanceReconciler {
+    private static final int HEARTBEATS_PER_TTL = 3;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final int MAX_OUTPUT_CHARACTERS = 512;
+    private static final Logger log = LoggerFactory.getLogger(InstanceReconciler.class);
+
+    private final String service;
+    private final String id;
+    private final RosterClient client;
+    private final RunningCheck.Maker maker;
+    private final ThreadFactory threads;
+    private final Semaphore news = new Semaphore(0);
+    private final Thread thread;
+    private volatile boolean stopping;
+    private volatile @Nullable String refusal;
+    private volatile @Nullable Definition registered;
+
+    // Guarded by this.
+    private final Map<LocalCheck, RunningCheck> checks = new HashMap<>();
+    private @Nullable Definition wanted;
+    private boolean ended;
+
+    InstanceReconciler(Definition first, RosterClient client, RunningCheck.Maker maker, ThreadFactory threads) {
+        InstanceKey key = first.key();
+        this.service = key.service().name().value();
+        this.id = key.id().value();
+        this.client = client.inNamespace(key.service().namespace().value()).retryingFor(RETRY);
+        this.maker = maker;
+        this.threads = threads;
+        this.thread = threads.newThread(this::run);
+        var _ = want(first);
+        thread.start();
+    }
+
+    /**
+     * Says what is to be registered from now on; tells whether it has not ended yet.
+     *
+     * @param definition null for nothing
+     */
+    synchronized boolean want(@Nullable Definition definition) {
+        if (!ended && !Objects.equals(definition, wanted)) {
+            wanted = definition;
+            List<LocalCheck> now = definition == null ? List.of() : definition.checks();
+            checks.entrySet().stream().filter(one -> !now.contains(one.getKey())).forEach(one -> one.getValue().stop());
+            checks.keySet().retainAll(now);
+            now.forEach(check -> checks.computeIfAbsent(check,
+                    _ -> new RunningCheck(check, maker, result -> changed(check, result), threads)));
+            news.release();
+        }
+        return !ended;
+    }
+
+    /** Has the instance removed by one last attempt. Returns the threads to be waited for. */
+    synchronized List<Thread> stop() {
+        List<Thread> all = new ArrayList<>(checks.values().stream().map(RunningCheck::stop).toList());
+        all.add(thread);
+        stopping = true;
+        var _ = want(null);
+        return all;
+    }
+
+    boolean isRegistered() {
+        return registered != null;
+    }
+
+    synchronized long criticalChecks() {
+        return checks.values().stream().map(RunningCheck::result)
+                .filter(result -> result != null && result.status() == CheckStatus.CRITICAL).count();
+    }
+
+    /** Returns why the servers refuse the instance, null if they do not. */
+    @Nullable
+    String refusal() {
+        return refusal;
+    }
+
+    private void changed(LocalCheck check, Result result) {
+        log.info("The check {} of {} is {}: {}", check.id(), this, result.status().name().toLowerCase(Locale.ROOT),
+                result.output());
+        if (news.availablePermits() == 0) {
+            news.release();
+        }
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                news.drainPermits();
+                Definition now = wanted();
+                if (now == null && remove() && end()) {
+                    return;
+                }
+                Duration pause = now == null ? RETRY : keep(now);
+                var _ = news.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            log.debug("{} is kept no more", this);
+        }
+    }
+
+    private synchronized @Nullable Definition wanted() {
+        return wanted;
+    }
+
+    private synchronized boolean end() {
+        ended = wanted == null;
+        return ended;
+    }
+
+    /** Returns the pause until the next time. */
+    private Duration keep(Definition definition) {
+        Duration heartbeat = definition.ttl().dividedBy(HEARTBEATS_PER_TTL);
+        boolean known = definition.equals(registered);
+        try {
+            if (known) {
+                client.registry().renew(service, id);
+            } else {
+                // An attempt without an answer may have replaced what was registered.
+                registered = null;
+                client.registry().register(service, id, definition.registration());
+                registered = definition;
+                log.info("Registered {}", this);
+            }
+            definition.checks().forEach(this::report);
+            refusal = null;
+            return heartbeat;
+        } catch (RosterRejectedException e) {
+            if (known && e.problem().status() == 404) {
+                registered = null;
+                return Duration.ZERO;
+            }
+            if (refusal == null) {
+                log.error("The servers refuse {}: {}", this, e.getMessage());
+            }
+            refusal = "The servers refuse " + this + ": " + e.getMessage();
+            return heartbeat;
+        } catch (RosterException e) {
+            log.debug("No server was told of {}", this, e);
+            return heartbeat.compareTo(RETRY) < 0 ? heartbeat : RETRY;
+        }
+    }
+
+    private void report(LocalCheck check) {
+        Result result = resultOf(check);
+        if (result != null) {
+            String output = result.output().codePoints().limit(MAX_OUTPUT_CHARACTERS)
+                    .map(c -> Character.isISOControl(c) ? ' ' : c)
+                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+            client.api()
+                    .tell(ApiCall
+                            .put("/namespaces/{namespace}/services/{service}/instances/{id}/checks/{check}",
+                                    client.namespace(), service, id, check.id().value())
+                            .body(new CheckReportRequest(
+                                    dev.roster.api.registry.CheckStatus.valueOf(result.status().name()), output)));
+        }
+    }
+
+    private synchronized @Nullable Result resultOf(LocalCheck check) {
+        RunningCheck running = checks.get(check);
+        return running == null ? null : running.result();
+    }
+
+    /** Tells whether nothing more is to be tried. */
+    private boolean remove() {
+        registered = null;
+        refusal = null;
+        try {
+            client.registry().deregister(service, id);
+            log.info("Deregistered {}", this);
+            return true;
+        } catch (RosterException e) {
+            boolean last = stopping || e instanceof RosterRejectedException;
+            if (last && !(e instanceof RosterRejectedException rejected && rejected.problem().status() == 404)) {
+                log.warn("{} was not deregistered, and ends with its time to live: {}", this, e.getMessage());
+            }
+            return last;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the instance " + id + " of " + service;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.roster.server.audit.sink;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends lines one after another, on a thread of its own. While the receiver is away or slow they wait, up to a bound; further ones are
+ * left out and counted, and the receiver is told how many as soon as it takes lines again.
+ */
+final class AuditAppender implements AutoCloseable {
+
+    /** Most lines that wait, and their bytes, about. */
+    static final int MAX_WAITING = 10_000;
+
+    static final long MAX_WAITING_BYTES = 8 * 1024 * 1024;
+
+    /** How long the end of the server waits for lines that are not sent yet. */
+    private static final Duration FAREWELL = Duration.ofSeconds(2);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    private static final Logger log = LoggerFactory.getLogger(AuditAppender.class);
+
+    private final Transport transport;
+    private final Duration pause;
+    private final LongFunction<AuditLine> omission;
+    private final Counter unsent;
+    private final Thread thread;
+    private final BlockingQueue<AuditLine> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong omitted = new AtomicLong();
+    private final AtomicBoolean full = new AtomicBoolean();
+    private final CountDownLatch ending = new CountDownLatch(1);
+    private boolean failing;
+
+    /**
+     * Begins.
+     *
+     * @param kind {@code file} or {@code syslog}, for people who read metrics
+     * @param pause how long to wait after a line could not be sent, at first; twice as long after each further attempt
+     * @param omission makes the line that tells how many were left out
+     */
+    AuditAppender(String kind, Transport transport, Duration pause, LongFunction<AuditLine> omission,
+            ThreadFactory threads,
+            MeterRegistry meters) {
+        this.transport = transport;
+        this.pause = pause;
+        this.omission = omission;
+        this.unsent = Counter.builder("roster.audit.unsent")
+                .description("Entries of the audit log that this member has not sent to its file or receiver")
+                .tag("outlet", kind).register(meters);
+        this.thread = threads.newThread(this::run);
+        this.thread.start();
+    }
+
+    /** Takes a line, or counts it when too many wait. */
+    void offer(AuditLine line) {
+        if (waitingBytes.get() < MAX_WAITING_BYTES && waiting.offer(line)) {
+            waitingBytes.addAndGet(line.json().length());
+            return;
+        }
+        leaveOut();
+        if (full.compareAndSet(false, true)) {
+            log.warn("{} takes the audit log too slowly or not at all: {} entries wait, further ones are left out",
+                    transport,
+                    waiting.size());
+        }
+    }
+
+    private void leaveOut() {
+        omitted.incrementAndGet();
+        unsent.increment();
+    }
+
+    private void run() {
+        try {
+            boolean more = true;
+            while (more) {
+                AuditLine line = waiting.poll(500, TimeUnit.MILLISECONDS);
+                if (line != null) {
+                    waitingBytes.addAndGet(-line.json().length());
+                    deliver(line);
+                }
+                more = line != null || ending.getCount() > 0;
+            }
+        } catch (InterruptedException e) {
+            log.debug("{} gets no more of the audit log", transport);
+        }
+    }
+
+    private void deliver(AuditLine line) throws InterruptedException {
+        Duration next = pause;
+        while (!attempt(line)) {
+            if (ending.getCount() == 0 || ending.await(next.toMillis(), TimeUnit.MILLISECONDS)) {
+                // The server ends: one attempt for each line is all that there is time for.
+                leaveOut();
+                return;
+            }
+            next = next.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? next.multipliedBy(2) : LONGEST_PAUSE;
+        }
+    }
+
+    private boolean attempt(AuditLine line) {
+        try {
+            long left = omitted.get();
+            if (left > 0 && waiting.size() < MAX_WAITING / 2 && waitingBytes.get() < MAX_WAITING_BYTES / 2) {
+                transport.send(omission.apply(left));
+                omitted.addAndGet(-left);
+                full.set(false);
+            }
+            transport.send(line);
+            if (failing) {
+                failing = false;
+                log.info("{} takes the audit log again", transport);
+            }
+            return true;
+        } catch (IOException | RuntimeException e) {
+            // Certificates that cannot be read are no IOException, and must not end the thread either.
+            if (!failing) {
+                failing = true;
+                log.warn("{} does not take the audit log, and is tried again: {}", transport, reason(e));
+            }
+            return false;
+        }
+    }
+
+    private static String reason(Exception e) {
+        return e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ", " + e.getMessage());
+    }
+
+    /** Sends what waits, as far as that is done at once, and ends. */
+    @Override
+    public void close() {
+        ending.countDown();
+        try {
+            if (!thread.join(FAREWELL)) {
+                transport.close();
+                thread.interrupt();
+                thread.join(FAREWELL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        transport.close();
+        unsent.increment(waiting.size());
+        long left = omitted.get() + waiting.size();
+        if (left > 0) {
+            log.warn("{} was not told of {} entries of the audit log, which the cluster has", transport, left);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.roster.server.audit.sink;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file with a line for each entry, for the server's user alone. When it is full it gets the number 1 behind its name, older ones the
+ * next, and the oldest is deleted.
+ */
+public final class AuditFile implements Transport {
+    private static final String OWNER_ONLY = "rw-------";
+
+    private final Path path;
+    private final long maxBytes;
+    private final int maxFiles;
+    private @Nullable OutputStream open;
+    private long size;
+
+    /**
+     * Makes it; nothing is written yet.
+     *
+     * @param maxBytes how long a file may get, but for the entry that it ends with
+     * @param maxFiles most files, the one that is written included
+     */
+    public AuditFile(Path path, long maxBytes, int maxFiles) {
+        this.path = path.toAbsolutePath().normalize();
+        this.maxBytes = maxBytes;
+        this.maxFiles = maxFiles;
+    }
+
+    /**
+     * Makes the file if it is not there, so that whoever starts the server learns at once that this cannot be done.
+     *
+     * @throws IOException if it can't be written
+     */
+    public synchronized void prepare() throws IOException {
+        try (OutputStream file = open()) {
+            file.flush();
+        } finally {
+            open = null;
+        }
+    }
+
+    @Override
+    public synchronized void send(AuditLine line) throws IOException {
+        byte[] bytes = (line.json() + '\n').getBytes(StandardCharsets.US_ASCII);
+        try {
+            // Somebody may have taken the file away, as programs do that collect logs.
+            if (open != null && Files.notExists(path)) {
+                close();
+            }
+            OutputStream file = open == null ? open() : open;
+            if (size > 0 && size + bytes.length > maxBytes) {
+                close();
+                rotate();
+                file = open();
+            }
+            file.write(bytes);
+            size += bytes.length;
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private OutputStream open() throws IOException {
+        if (Files.notExists(path)) {
+            Files.createDirectories(path.getParent(), permissions("rwx------"));
+            Files.createFile(path, permissions(OWNER_ONLY));
+        } else if (!Files.isRegularFile(path)) {
+            throw new FileSystemException(path.toString(), null, "is no file");
+        } else if (hasOwners()) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(OWNER_ONLY));
+        }
+        size = Files.size(path);
+        OutputStream file = Files.newOutputStream(path, StandardOpenOption.APPEND);
+        open = file;
+        return file;
+    }
+
+    private void rotate() throws IOException {
+        for (int number = maxFiles - 1; number >= 1; number--) {
+            Path newer = number == 1 ? path : numbered(number - 1);
+            if (Files.exists(newer)) {
+                Files.move(newer, numbered(number), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        if (maxFiles == 1) {
+            Files.delete(path);
+        }
+    }
+
+    private Path numbered(int number) {
+        return path.resolveSibling(path.getFileName() + "." + number);
+    }
+
+    private static FileAttribute<?>[] permissions(String of) {
+        return hasOwners()
+                ? new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(of))}
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean hasOwners() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public synchronized void close() {
+        OutputStream file = open;
+        open = null;
+        if (file != null) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                // Every entry was written when it came; there is nothing left that could be lost.
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "The file " + path;
+    }
+}

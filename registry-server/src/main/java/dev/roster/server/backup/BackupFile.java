@@ -1,0 +1,148 @@
+package dev.roster.server.backup;
+
+import dev.roster.server.store.BackupReader;
+import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyValue;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
+
+/** A backup in a file that was read from end to end and is whole. */
+public final class BackupFile {
+    private final Path path;
+    private final BackupReader.Contents contents;
+
+    private BackupFile(Path path, BackupReader.Contents contents) {
+        this.path = path;
+        this.contents = contents;
+    }
+
+    /**
+     * Reads a file from end to end.
+     *
+     * @throws UnusableBackupException if it is not a whole backup that this version knows
+     * @throws IOException if it can't be read
+     */
+    public static BackupFile check(Path path) throws IOException {
+        return check(path, path.toString());
+    }
+
+    /** Reads a file from end to end, which messages call by a name. */
+    public static BackupFile check(Path path, String name) throws IOException {
+        return check(path, name, DataVersion.NEWEST);
+    }
+
+    /** Does so for a program that knows a data version. */
+    static BackupFile check(Path path, String name, DataVersion known) throws IOException {
+        return check(path, name, known, _ -> {});
+    }
+
+    /** Does so, and tells every key; what was told is worth nothing if this throws. */
+    static BackupFile check(Path path, String name, DataVersion known, Consumer<KeyValue> keys) throws IOException {
+        switch (identify(path)) {
+            case FOREIGN -> throw new UnusableBackupException(name + " is not a backup of Roster.",
+                    "Give the file that 'bin/roster backup' or GET /api/v1/cluster/backup wrote.");
+            case NEWER_BACKUP -> throw newer(name);
+            case BACKUP -> {
+            }
+        }
+        try (InputStream file = new BufferedInputStream(Files.newInputStream(path), 1 << 16)) {
+            BackupReader.Contents contents = BackupReader.read(new DataInputStream(file), keys);
+            if (!BackupTrailer.isRightOrAbsent(path, file)) {
+                throw new CorruptStateException("there are bytes behind the seal");
+            }
+            if (contents.dataVersion().isAfter(known)) {
+                throw newer(name);
+            }
+            return new BackupFile(path, contents);
+        } catch (CorruptStateException e) {
+            throw new UnusableBackupException(name + " is damaged or was cut short: " + e.getMessage() + ".",
+                    "Nothing was changed. Take another copy of this backup, or an earlier one.");
+        }
+    }
+
+    private static UnusableBackupException newer(String name) {
+        return new UnusableBackupException(
+                name + " was written by a newer version of Roster, in a form that this one does not know.",
+                "Restore it with the version that wrote it, or a later one.", true);
+    }
+
+    private static BackupReader.Identity identify(Path path) throws IOException {
+        try (InputStream file = Files.newInputStream(path)) {
+            return BackupReader.identify(file.readNBytes(BackupReader.IDENTITY_BYTES));
+        }
+    }
+
+    /**
+     * Puts a file in place so that after a crash it is there wholly or not at all.
+     *
+     * @param written the file, in the same directory
+     */
+    public static void moveDurably(Path written, Path target) throws IOException {
+        try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.move(written, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        try (FileChannel directory = FileChannel.open(target.toAbsolutePath().normalize().getParent(),
+                StandardOpenOption.READ)) {
+            directory.force(true);
+        }
+    }
+
+    /** Returns where it is. */
+    public Path path() {
+        return path;
+    }
+
+    /** Returns what it holds. */
+    public BackupReader.Contents contents() {
+        return contents;
+    }
+
+    /** Returns what tells this backup from others: its revision and its seal. */
+    public String id() {
+        return "%d-%08x".formatted(contents.header().revision().value(), contents.seal());
+    }
+
+    /** A file can't be restored. Nothing was changed. */
+    public static final class UnusableBackupException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final String action;
+        private final boolean newer;
+
+        /**
+         * Makes the exception.
+         *
+         * @param reason what is wrong with the file
+         * @param action what to do about it
+         */
+        UnusableBackupException(String reason, String action) {
+            this(reason, action, false);
+        }
+
+        private UnusableBackupException(String reason, String action, boolean newer) {
+            super(reason);
+            this.action = action;
+            this.newer = newer;
+        }
+
+        /** Tells whether the file may well be sound, for a newer program. */
+        public boolean isNewer() {
+            return newer;
+        }
+
+        /** Returns what to do about it. */
+        public String action() {
+            return action;
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.roster.server.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+
+/**
+ * What may follow the seal of a backup: zeros up to a multiple of 512 bytes, and the SHA-256 of all before it. {@code etcdctl snapshot save}
+ * keeps no file that ends otherwise.
+ */
+public final class BackupTrailer {
+
+    /** Length of the digest at the end. */
+    public static final int DIGEST_BYTES = 32;
+
+    private static final int BLOCK_BYTES = 512;
+
+    private BackupTrailer() {}
+
+    /** Adds it to a file that holds a backup. */
+    public static void append(Path file) throws IOException {
+        Files.write(file, of(file, Files.size(file)), StandardOpenOption.APPEND);
+    }
+
+    /** Tells whether what is left of a file behind its seal is the right trailer, or nothing. */
+    static boolean isRightOrAbsent(Path file, InputStream behindSeal) throws IOException {
+        byte[] rest = behindSeal.readNBytes(BLOCK_BYTES + DIGEST_BYTES);
+        return rest.length == 0 || Arrays.equals(rest, of(file, Files.size(file) - rest.length));
+    }
+
+    private static byte[] of(Path file, long backupBytes) throws IOException {
+        MessageDigest digest = sha256();
+        try (InputStream input = Files.newInputStream(file)) {
+            int step = 1 << 16;
+            for (long left = backupBytes; left > 0; left -= step) {
+                digest.update(input.readNBytes((int) Math.min(left, step)));
+            }
+        }
+        byte[] zeros = new byte[Math.floorMod(-backupBytes, BLOCK_BYTES)];
+        return ByteBuffer.allocate(zeros.length + DIGEST_BYTES).put(zeros).put(digest.digest(zeros)).array();
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.roster.server.backup;
+
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.ClusterView.ClusterMember;
+import dev.roster.server.store.BackupReader;
+import dev.roster.server.store.BackupReader.BackupHeader;
+import dev.roster.server.store.BackupWriter;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Lease;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Makes backups: the whole state at one revision that shows all that was acknowledged before. */
+public final class Backups {
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final Store store;
+    private final ClusterView cluster;
+    private final InstantSource clock;
+
+    /** Makes backups of a store. */
+    public Backups(Store store, ClusterView cluster, InstantSource clock) {
+        this.store = store;
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /**
+     * Chooses the revision of a backup.
+     *
+     * @throws dev.roster.server.store.StoreException.StoreUnavailableException if there is no leader
+     */
+    public Backup begin() {
+        ReadView view = Outcome.await(store.linearizableView());
+        // After the view: a key whose lease has ended since is left out, as it is gone by now.
+        List<Lease> leases = store.leases();
+        DataVersion dataVersion = store.dataVersion();
+        String origin = cluster.state().members().stream().map(ClusterMember::id).collect(Collectors.joining(", "));
+        return new Backup(new BackupHeader(origin, view.revision(), clock.instant()), dataVersion, view, leases);
+    }
+
+    /** A backup that is about to be written, once. */
+    public static final class Backup {
+        private final BackupHeader header;
+        private final DataVersion dataVersion;
+        private final ReadView view;
+        private final List<Lease> leases;
+
+        private Backup(BackupHeader header, DataVersion dataVersion, ReadView view, List<Lease> leases) {
+            this.header = header;
+            this.dataVersion = dataVersion;
+            this.view = view;
+            this.leases = leases;
+        }
+
+        /** Returns the same, which says to be so many revisions later: the store that it is restored into goes on behind that. */
+        public Backup ahead(long revisions) {
+            return new Backup(new BackupHeader(header.origin(), new Revision(header.revision().value() + revisions),
+                    header.time()), dataVersion, view, leases);
+        }
+
+        /** Returns the revision that it shows. */
+        public long revision() {
+            return header.revision().value();
+        }
+
+        /** Returns when it was begun. */
+        public Instant time() {
+            return header.time();
+        }
+
+        /**
+         * Shows the leases and keys that belong into it, from the store and not from what was written.
+         *
+         * @throws dev.roster.server.store.StoreException.RevisionCompactedException as {@link #writeTo} does
+         */
+        public void show(BackupReader.Sink sink) {
+            Set<LeaseId> known = new HashSet<>(Set.of(LeaseId.NONE));
+            for (Lease lease : leases) {
+                known.add(lease.id());
+                sink.lease(lease.id(), lease.ttl());
+            }
+            view.scan(KeyRange.ALL, key -> {
+                if (known.contains(key.lease()) && !key.key().startsWith(Restoration.AREA)) {
+                    sink.key(key);
+                }
+                return true;
+            });
+        }
+
+        /**
+         * Writes it while the store goes on.
+         *
+         * @throws dev.roster.server.store.StoreException.RevisionCompactedException if it takes longer than the history reaches back; what
+         *     was written has no seal then
+         */
+        public void writeTo(OutputStream output) throws IOException {
+            DataOutputStream data = new DataOutputStream(new BufferedOutputStream(output, BUFFER_BYTES));
+            BackupWriter.write(data, header, dataVersion, view, leases, Restoration.AREA);
+            data.flush();
+        }
+    }
+}

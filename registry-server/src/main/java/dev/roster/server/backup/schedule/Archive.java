@@ -1,0 +1,245 @@
+package dev.roster.server.backup.schedule;
+
+import dev.roster.server.backup.BackupFile.UnusableBackupException;
+import dev.roster.server.backup.schedule.KeptBackup.Condition;
+import dev.roster.server.backup.schedule.StagingDirectory.Draft;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The backups in a storage. It needs local room for one of them at a time. For one thread. */
+public final class Archive {
+
+    /** After so long nobody writes a partial file any more. */
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+    private static final int MAX_NOTE_BYTES = 4096;
+
+    /** Most older backups that one run tries to verify again, as long as they cannot be read. */
+    private static final int MAX_TRIED = 3;
+
+    private final Storage storage;
+    private final StagingDirectory bench;
+
+    /** Touches nothing yet. */
+    public Archive(Storage storage, StagingDirectory bench) {
+        this.storage = storage;
+        this.bench = bench;
+    }
+
+    /**
+     * What came of adding a backup.
+     *
+     * @param backup the new one, which is verified
+     * @param damaged an older one that was found to be damaged, null if none was
+     * @param deleted those that have gone for it
+     * @param warnings what has gone wrong with older ones, a sentence each
+     */
+    public record Added(KeptBackup backup, @Nullable BackupName damaged, List<BackupName> deleted,
+            List<String> warnings) {}
+
+    /** Returns where it is. */
+    public String location() {
+        return storage.location();
+    }
+
+    /** Returns the backups of all clusters, the newest first. */
+    public List<KeptBackup> list() throws IOException {
+        return listing().backups();
+    }
+
+    private Listing listing() throws IOException {
+        return new Listing(storage.list(BackupName.PREFIX));
+    }
+
+    /**
+     * Stores a backup and verifies it. Then verifies an older one of its cluster again, and deletes those that are no longer needed.
+     *
+     * @param taken its file is used up
+     * @throws IOException if it could not be stored or verified; no other backup was touched then
+     */
+    public Added add(TakenBackup taken, Retention retention) throws IOException {
+        KeptBackup added = store(taken);
+        Files.delete(taken.file);
+        List<BackupName> deleted = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        BackupName damaged = null;
+        try {
+            Listing listing = listing();
+            damaged = verifyOneAgain(longestUnchecked(listing, taken.name, retention), warnings);
+            prune(listing, damaged, taken.name, retention, deleted);
+        } catch (IOException e) {
+            warnings.add("Old backups could not be deleted: " + explain(e));
+        }
+        return new Added(added, damaged, List.copyOf(deleted), List.copyOf(warnings));
+    }
+
+    private KeptBackup store(TakenBackup taken) throws IOException {
+        BackupName name = taken.name;
+        long bytes = Files.size(taken.file);
+        String sent = Fingerprint.ofBytes(taken.file);
+        try {
+            storage.put(name.toString(), taken.file);
+            storage.get(name.toString(), taken.file, bytes);
+            if (!Fingerprint.ofBytes(taken.file).equals(sent)) {
+                throw new DamagedBackupException(
+                        name + " came back from " + location() + " with other bytes than were sent");
+            }
+            if (!bench.restore(taken.file, name).equals(taken.fingerprint)) {
+                throw new DamagedBackupException(name + " restores to another state than was taken");
+            }
+        } catch (IOException | RuntimeException e) {
+            try {
+                storage.delete(name.toString());
+            } catch (IOException left) {
+                // Without its receipt it does not count, and goes with the backups of its age.
+                e.addSuppressed(left);
+            }
+            throw e;
+        }
+        writeReceipt(name, sent);
+        return new KeptBackup(name, bytes, Condition.VERIFIED, name.time());
+    }
+
+    /** Among those that are to stay. */
+    private static List<KeptBackup> longestUnchecked(Listing listing, BackupName added, Retention retention) {
+        List<KeptBackup> own = listing.backupsOf(added.cluster());
+        Predicate<BackupName> outdated = retention.outdated(own, added);
+        return own.stream().filter(KeptBackup::isVerified)
+                .filter(backup -> !backup.name().equals(added) && !outdated.test(backup.name()))
+                .sorted(Comparator.comparing((KeptBackup backup) -> Objects.requireNonNull(backup.checked()))
+                        .thenComparing(KeptBackup::name))
+                .limit(MAX_TRIED).toList();
+    }
+
+    /** Verifies the first that can be read, and returns its name if it is damaged. */
+    private @Nullable BackupName verifyOneAgain(List<KeptBackup> candidates, List<String> warnings) {
+        for (KeptBackup older : candidates) {
+            try (Draft draft = bench.draft(older.bytes())) {
+                fetch(older, draft.path());
+                writeReceipt(older.name(), Fingerprint.ofBytes(draft.path()));
+                return null;
+            } catch (DamagedBackupException e) {
+                warnings.add(explain(e));
+                return older.name();
+            } catch (IOException | UnusableBackupException e) {
+                warnings.add(older.name() + " could not be verified again: " + explain(e));
+            }
+        }
+        return null;
+    }
+
+    /** @param damaged does not count, though the listing says so */
+    private void prune(Listing listing, @Nullable BackupName damaged, BackupName added, Retention retention,
+            List<BackupName> deleted) throws IOException {
+        Predicate<BackupName> outdated = retention.outdated(listing.backupsOf(added.cluster()).stream()
+                .filter(backup -> !backup.name().equals(damaged)).toList(), added);
+        for (BackupName name : listing.namesOf(added.cluster())) {
+            boolean whole = listing.find(name).isPresent();
+            if (outdated.test(name) || (!whole && name.time().isBefore(added.time().minus(ABANDONED_AFTER)))) {
+                for (String file : listing.filesOf(name)) {
+                    storage.delete(file);
+                }
+                if (whole) {
+                    deleted.add(name);
+                }
+            }
+        }
+    }
+
+    /**
+     * Reads a backup and restores it into a scratch store, as {@link #fetch} does, and keeps no file.
+     *
+     * @throws DamagedBackupException if it fails that
+     */
+    public void verify(KeptBackup backup) throws IOException {
+        try (Draft draft = bench.draft(backup.bytes())) {
+            fetch(backup, draft.path());
+        }
+    }
+
+    /**
+     * Copies a backup into a file, compares it with its receipt if it has one, and restores it into a scratch store. The storage is
+     * told when a backup turns out to be damaged, or no longer is, as far as it may be written.
+     *
+     * @throws DamagedBackupException if it fails that
+     * @throws UnusableBackupException if it is of a newer program
+     */
+    public void fetch(KeptBackup backup, Path file) throws IOException {
+        BackupName name = backup.name();
+        storage.get(name.toString(), file, backup.bytes());
+        try {
+            if (hasReceipt(backup) && !readReceipt(name).startsWith(Fingerprint.ofBytes(file))) {
+                throw new DamagedBackupException(name + " is damaged: its SHA-256 is not that of what was taken");
+            }
+            if (!bench.restore(file, name).equals(Fingerprint.ofContents(file))) {
+                throw new DamagedBackupException(name + " restores to another state than it holds");
+            }
+        } catch (DamagedBackupException e) {
+            try {
+                writeNote(name + Listing.DAMAGE, explain(e) + "\n");
+            } catch (IOException unwritten) {
+                e.addSuppressed(unwritten);
+            }
+            throw e;
+        }
+        if (backup.condition() == Condition.DAMAGED) {
+            forgetDamage(name);
+        }
+    }
+
+    private void forgetDamage(BackupName name) {
+        try {
+            storage.delete(name + Listing.DAMAGE);
+        } catch (IOException e) {
+            // Whoever may only read still gets a backup that is sound.
+        }
+    }
+
+    private boolean hasReceipt(KeptBackup backup) throws IOException {
+        return backup.isVerified() || !storage.list(backup.name() + Listing.RECEIPT).stream()
+                .allMatch(file -> file.name().endsWith(Storage.PARTIAL));
+    }
+
+    private String readReceipt(BackupName name) throws IOException {
+        try (Draft draft = bench.draft(0)) {
+            storage.get(name + Listing.RECEIPT, draft.path(), MAX_NOTE_BYTES);
+            return Files.readString(draft.path(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private void writeReceipt(BackupName name, String sha256) throws IOException {
+        writeNote(name + Listing.RECEIPT, sha256 + "  " + name + "\n");
+    }
+
+    private void writeNote(String name, String text) throws IOException {
+        try (Draft draft = bench.draft(0)) {
+            storage.put(name, Files.writeString(draft.path(), text));
+        }
+    }
+
+    /** Returns a sentence about a failure. The JDK tells those of files by their class, with a path for a message. */
+    public static String explain(Exception e) {
+        String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+        String text = switch (e) {
+            case AccessDeniedException _ -> message + " may not be used by the user of this process";
+            case NoSuchFileException _ -> message + " is not there";
+            case NotDirectoryException _,FileAlreadyExistsException _ ->
+                message + " is in the way: a folder is needed there";
+            default -> message;
+        };
+        return text.endsWith(".") ? text : text + ".";
+    }
+}

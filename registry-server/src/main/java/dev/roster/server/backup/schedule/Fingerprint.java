@@ -1,0 +1,69 @@
+package dev.roster.server.backup.schedule;
+
+import dev.roster.server.store.BackupReader;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.ValueWriter;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+
+/** A SHA-256 of a state: of its leases by id, and its keys in their order with all that is known of them. For one thread. */
+final class Fingerprint implements BackupReader.Sink {
+    private final MessageDigest digest = sha256();
+
+    /** Returns that of what a file holds. */
+    static String ofContents(Path backup) throws IOException {
+        Fingerprint fingerprint = new Fingerprint();
+        try (DataInputStream input = open(backup)) {
+            BackupReader.read(input::readFully, fingerprint);
+        }
+        return fingerprint.finish();
+    }
+
+    /** Returns the SHA-256 of the bytes of a file, as {@code sha256sum} prints it. */
+    static String ofBytes(Path file) throws IOException {
+        MessageDigest digest = sha256();
+        try (OutputStream output = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+            Files.copy(file, output);
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    static DataInputStream open(Path file) throws IOException {
+        return new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has it", e);
+        }
+    }
+
+    @Override
+    public void lease(LeaseId id, Duration ttl) {
+        digest.update(new ValueWriter(1).flag(false).fixed(id.value()).duration(ttl).toBytes());
+    }
+
+    @Override
+    public void key(KeyValue key) {
+        digest.update(new ValueWriter(1).flag(true).key(key.key()).number(key.created().value())
+                .number(key.modified().value()).number(key.version()).fixed(key.lease().value())
+                .number(key.value().size()).toBytes());
+        digest.update(key.value().asBuffer());
+    }
+
+    String finish() {
+        return HexFormat.of().formatHex(digest.digest());
+    }
+}

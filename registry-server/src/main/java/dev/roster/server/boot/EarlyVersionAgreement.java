@@ -1,0 +1,46 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the members agree on the data version of origins as soon as they can. That takes all of them. Left to the first registration, it
+ * would fail while one is away, and some clients never register a second time. To be run again and again by one thread.
+ */
+final class EarlyVersionAgreement implements Runnable {
+    private static final Logger log = LoggerFactory.getLogger(EarlyVersionAgreement.class);
+
+    private final Store store;
+    private final BooleanSupplier ready;
+    private List<String> awaited = List.of();
+
+    EarlyVersionAgreement(Store store, BooleanSupplier ready) {
+        this.store = store;
+        this.ready = ready;
+    }
+
+    @Override
+    public void run() {
+        if (!DataVersion.ORIGINS.isAfter(store.dataVersion()) || !ready.getAsBoolean()) {
+            return;
+        }
+        try {
+            Outcome.await(store.agreeOn(DataVersion.ORIGINS));
+        } catch (DataVersionUnknownException e) {
+            if (!e.members().equals(awaited)) {
+                awaited = e.members();
+                log.warn("Clients of Eureka and Consul cannot register yet: {}. Start or upgrade these members",
+                        e.getMessage());
+            }
+        } catch (StoreException e) {
+            log.debug("The members could not agree on data version {}; they try again", DataVersion.ORIGINS, e);
+        }
+    }
+}

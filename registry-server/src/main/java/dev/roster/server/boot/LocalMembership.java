@@ -1,0 +1,58 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.MembershipChange;
+import dev.roster.server.store.raft.MembershipRefusedException;
+import dev.roster.server.store.raft.MembershipRefusedException.Reason;
+import java.time.Duration;
+
+/** The part that this member has in the cluster, by the engine. */
+final class LocalMembership implements GracefulLeave.Seat {
+
+    /** Another change may be under way, or a leader be new. */
+    private static final int ATTEMPTS = 20;
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final AtomixReplicator engine;
+
+    LocalMembership(AtomixReplicator engine) {
+        this.engine = engine;
+    }
+
+    @Override
+    public boolean resign() {
+        return Outcome.await(engine.resign());
+    }
+
+    @Override
+    public String giveUp() {
+        String refusal = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                Outcome.await(engine.change(new MembershipChange.Remove(engine.member())));
+                return "";
+            } catch (MembershipRefusedException e) {
+                if (e.reason() == Reason.UNKNOWN_MEMBER) {
+                    // An attempt before was made, though nobody said so in time.
+                    return "";
+                }
+                refusal = String.valueOf(e.getMessage());
+                if (e.reason() != Reason.BUSY && e.reason() != Reason.LEADER_CHANGED) {
+                    return refusal;
+                }
+            } catch (StoreUnavailableException e) {
+                refusal = "there is no leader";
+            }
+            try {
+                Thread.sleep(PAUSE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return "this member was interrupted";
+            }
+        }
+        return refusal;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.store.raft.FatalHandler;
+import dev.roster.server.store.raft.OutsiderException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Lets a removed member come back on the volume that it has left behind. Kubernetes starts it again in the same pod until the pod is taken
+ * away, and there it has to stay out. Another pod of its name means that it is wanted again: there it sets its data aside, and so joins as
+ * a new member.
+ *
+ * <p>The notes are not synced. A member that lacks one is told by the others that it was removed, and begins anew one start later.
+ */
+final class MemberRejoin {
+
+    /** Holds the pod in which this member took part last. */
+    static final String POD = "member-in-pod";
+
+    /** Is there when this member knows that it was removed. */
+    static final String REMOVED = "member-removed";
+
+    /** What it had when it was removed last. */
+    static final String SET_ASIDE = "raft-before-removal";
+
+    private static final Logger log = LoggerFactory.getLogger(MemberRejoin.class);
+
+    private final Path data;
+    private final @Nullable String pod;
+    private volatile boolean noted;
+
+    private MemberRejoin(Path data, @Nullable String pod) {
+        this.data = data;
+        this.pod = pod;
+    }
+
+    /**
+     * Makes the data directory ready for the engine.
+     *
+     * @param pod null where members do not come back by themselves; nothing is read or written then
+     * @throws StartRefusedException if this member was removed in this pod
+     */
+    static MemberRejoin open(Path data, @Nullable String pod) {
+        MemberRejoin readmission = new MemberRejoin(data, pod);
+        if (pod != null && Files.exists(data.resolve(REMOVED))) {
+            try {
+                readmission.beginAnew();
+            } catch (IOException e) {
+                throw new StartRefusedException(
+                        "The data of this member, which was removed, cannot be set aside: " + e + ".",
+                        "Start it with an empty data directory.");
+            }
+        }
+        return readmission;
+    }
+
+    private void beginAnew() throws IOException {
+        if (Files.exists(data.resolve(POD)) && Files.readString(data.resolve(POD)).equals(pod)) {
+            throw new StartRefusedException("This member was removed from the cluster.",
+                    "If it is to take part again, delete its pod: in another one it joins anew.");
+        }
+        Path state = data.resolve(DataDirectory.LOG_FOLDER);
+        if (Files.exists(state)) {
+            FileSystemUtils.deleteRecursively(data.resolve(SET_ASIDE));
+            Files.move(state, data.resolve(SET_ASIDE), StandardCopyOption.ATOMIC_MOVE);
+        }
+        Files.delete(data.resolve(REMOVED));
+        log.info("This member was removed earlier, and joins anew. What it had is in {}, which may be deleted",
+                data.resolve(SET_ASIDE));
+    }
+
+    /** Notes that this member takes part in this pod; may be called often. */
+    void takesPart() {
+        if (!noted && pod != null) {
+            noted = true;
+            write(POD, pod);
+        }
+    }
+
+    /** Returns a handler that notes a removal of which this member hears from others. */
+    FatalHandler noting(FatalHandler fatal) {
+        return (message, cause) -> {
+            if (cause instanceof OutsiderException outsider && outsider.wasRemoved()) {
+                wasRemoved();
+            }
+            fatal.fatal(message, cause);
+        };
+    }
+
+    /** Returns a seat that notes when it is given up. */
+    GracefulLeave.Seat noting(GracefulLeave.Seat seat) {
+        return new GracefulLeave.Seat() {
+            @Override
+            public boolean resign() {
+                return seat.resign();
+            }
+
+            @Override
+            public String giveUp() {
+                takesPart();
+                String refusal = seat.giveUp();
+                if (refusal.isEmpty()) {
+                    wasRemoved();
+                }
+                return refusal;
+            }
+        };
+    }
+
+    private void wasRemoved() {
+        if (pod != null) {
+            write(REMOVED, "");
+        }
+    }
+
+    private void write(String file, String content) {
+        try {
+            Files.writeString(data.resolve(file), content);
+        } catch (IOException e) {
+            log.warn("{} cannot be written", data.resolve(file), e);
+        }
+    }
+}

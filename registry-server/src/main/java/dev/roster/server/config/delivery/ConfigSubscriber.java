@@ -1,0 +1,28 @@
+package dev.roster.server.config.delivery;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.delivery.Adoption.Client;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import java.time.Instant;
+import java.util.Comparator;
+
+/**
+ * An application that follows an item.
+ *
+ * @param namespace where both are
+ * @param all what it says of all items
+ * @param report what it says of this one
+ * @param since since when it says so
+ */
+record ConfigSubscriber(NamespaceName namespace, ClientReport all, ItemReport report, Instant since) {
+    static final Comparator<ConfigSubscriber> BY_NAME = Comparator.comparing(one -> one.all.client());
+
+    boolean isWell(ClientHealth health) {
+        String application = all.application();
+        return all.healthy() && (application == null || health.isWell(namespace, application, all.client()));
+    }
+
+    Client named() {
+        return new Client(all.client(), all.application(), report, since);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.roster.server.config.git;
+
+import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is to be said of a file of a commit.
+ *
+ * @param file its path below the folder, or the name of an item that no file stands for
+ * @param line from 1; 0 if it is about the whole file
+ * @param column likewise
+ * @param text for a person
+ */
+public record FileWarning(String file, int line, int column, String text) {
+    /** Most remarks that are kept of a commit. */
+    static final int MAX_KEPT = 100;
+    static final int MAX_CHARACTERS = 600;
+
+    public FileWarning {
+        file = Commit.line(file, MAX_CHARACTERS);
+        text = Commit.line(text, MAX_CHARACTERS);
+    }
+
+    static FileWarning of(String file, String text) {
+        return new FileWarning(file, 0, 0, text);
+    }
+
+    static FileWarning of(String file, DocumentError flaw) {
+        return new FileWarning(file, flaw.line(), flaw.column(), flaw.problem() + "; expected " + flaw.expected());
+    }
+
+    static List<FileWarning> kept(List<FileWarning> remarks) {
+        return remarks.stream().limit(MAX_KEPT).toList();
+    }
+
+    static ValueWriter write(ValueWriter writer, List<FileWarning> remarks) {
+        writer.count(remarks.size());
+        remarks.forEach(one -> writer.text(one.file).number(one.line).number(one.column).text(one.text));
+        return writer;
+    }
+
+    static List<FileWarning> read(ValueReader reader) {
+        List<FileWarning> remarks = new ArrayList<>();
+        for (int left = reader.count("remarks"); left > 0; left--) {
+            remarks.add(new FileWarning(reader.text("file"), (int) reader.number("line"), (int) reader.number("column"),
+                    reader.text("text")));
+        }
+        return remarks;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.roster.server.config.spring;
+
+import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentProperties;
+import dev.roster.server.config.format.DocumentProperty;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** What Spring applications take otherwise than it looks, though they start with it. */
+public final class LintWarnings {
+
+    /** Most that are told: nobody reads more. */
+    private static final int MOST = 20;
+
+    /** Properties that Boot reads before it asks for items, with what to do instead. */
+    private static final Map<ConfigurationPropertyName, String> TOO_LATE = Map.of(
+            ConfigurationPropertyName.of("spring.config.import"), "the same in the application's own files",
+            ConfigurationPropertyName.of("spring.config.location"), "the same in the application's environment",
+            ConfigurationPropertyName.of("spring.config.additional-location"),
+            "the same in the application's environment",
+            ConfigurationPropertyName.of("spring.config.name"), "the same in the application's environment",
+            ConfigurationPropertyName.of("spring.profiles.active"),
+            "the same in the application's own files or environment",
+            ConfigurationPropertyName.of("spring.profiles.default"),
+            "the same in the application's own files or environment",
+            ConfigurationPropertyName.of("spring.profiles.include"),
+            "the same in the application's own files or environment",
+            ConfigurationPropertyName.of("spring.profiles.group"),
+            "the same in the application's own files or environment");
+
+    private static final Pattern SPRING = Pattern.compile("spring", Pattern.CASE_INSENSITIVE);
+
+    /** What every name has that is written like an environment variable. */
+    private static final Pattern UPPER_SNAKE = Pattern.compile("[A-Z0-9]_[A-Z0-9]");
+    private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9]{0,100}_[A-Z0-9_]{1,200}");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w+)");
+
+    private LintWarnings() {}
+
+    /** Returns what is surprising in a text that can be published. */
+    public static List<DocumentError> of(DocumentFormat format, String content) {
+        List<DocumentError> found = new ArrayList<>(format.surprises(content));
+        if (!SPRING.matcher(content).find() && !UPPER_SNAKE.matcher(content).find()) {
+            return found;
+        }
+        Set<String> referred = REFERENCE.matcher(content).results().map(match -> match.group(1))
+                .collect(Collectors.toSet());
+        for (DocumentProperty property : DocumentProperties.read(format, content).properties()) {
+            if (VARIABLE.matcher(property.path()).matches() && !referred.contains(property.path())) {
+                found.add(new DocumentError(property.line(), property.column(),
+                        property.path()
+                                + " is written like an environment variable: in an item, Spring does not take its underscores for dots",
+                        property.path().toLowerCase(Locale.ROOT).replace('_', '.')));
+            }
+            if (SpringDocument.isTelling(property.path())) {
+                ConfigurationPropertyName written = ConfigurationPropertyName.adapt(property.path(), '.');
+                TOO_LATE.forEach((known, instead) -> {
+                    if (known.equals(written) || known.isAncestorOf(written)) {
+                        found.add(new DocumentError(property.line(), property.column(),
+                                known + " has no effect here: applications read it before they ask for items",
+                                instead));
+                    }
+                });
+            }
+        }
+        return found.stream().limit(MOST).toList();
+    }
+}

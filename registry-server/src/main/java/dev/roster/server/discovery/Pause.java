@@ -1,9 +1,0 @@
-package dev.roster.server.discovery;
-
-import java.time.Duration;
-
-/** Lets time pass. */
-@FunctionalInterface
-public interface Pause {
-    void sleep(Duration duration) throws InterruptedException;
-}

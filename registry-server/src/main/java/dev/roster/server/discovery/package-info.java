@@ -1,8 +1,0 @@
-/**
- * Where the other members are: named in the settings, found by DNS, or registered at a discovery URL. It only answers that
- * question; who is a member of the cluster is said by its log.
- */
-@NullMarked
-package dev.roster.server.discovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,41 @@
+package dev.roster.server.doctor;
+
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.Locale;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Measured values and failures as people read them. */
+final class ReportText {
+
+    private ReportText() {}
+
+    static String size(long bytes) {
+        return bytes < 1L << 30
+                ? (bytes >> 20) + " MiB"
+                : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30)).replace(".0 ", " ");
+    }
+
+    static String time(Duration time) {
+        if (time.toHours() >= 48) {
+            return time.toDays() + " days";
+        }
+        if (time.toMinutes() >= 120) {
+            return time.toHours() + " hours";
+        }
+        if (time.toSeconds() >= 120) {
+            return time.toMinutes() + " minutes";
+        }
+        double millis = time.toNanos() / 1e6;
+        return (millis < 1000
+                ? String.format(Locale.ROOT, "%.1f ms", millis)
+                : String.format(Locale.ROOT, "%.1f s", millis / 1000)).replace(".0 ", " ");
+    }
+
+    /** Returns the innermost reason; the kind of failure, where its message is only the name of a file. */
+    static String reason(Throwable failure) {
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        String message = cause instanceof FileSystemException file ? file.getReason() : cause.getMessage();
+        return message == null ? cause.getClass().getSimpleName() : message;
+    }
+}

@@ -1,0 +1,47 @@
+package dev.roster.server.identity;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.ApplicationName;
+import dev.roster.server.security.ExternalIdentity;
+import dev.roster.server.security.ExternalIdentity.Workload;
+import dev.roster.server.security.SecretsRight;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Tokens of service accounts of Kubernetes.
+ *
+ * @param applications which applications of Roster they are; the first that fits counts
+ * @param secrets namespaces whose applications may read the secrets there
+ */
+public record WorkloadTokens(List<ApplicationRule> applications, Set<NamespaceName> secrets) implements Subject {
+    private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
+
+    public WorkloadTokens {
+        applications = List.copyOf(applications);
+        secrets = Set.copyOf(secrets);
+    }
+
+    @Override
+    public ExternalIdentity of(String provider, JWTClaimsSet claims, Instant end) {
+        String subject = Objects.requireNonNullElse(claims.getSubject(), "");
+        if (!subject.startsWith(SERVICE_ACCOUNT)) {
+            throw new IllegalArgumentException("it is not of a service account");
+        }
+        String account = subject.substring(SERVICE_ACCOUNT.length()).replace(':', '/');
+        ApplicationName application = applications.stream().flatMap(rule -> rule.find(account).stream()).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no application is set for the service account " + account));
+        return new Workload(provider, application, secretsOf(application, secrets), end);
+    }
+
+    /** Returns the right to read the secrets of the own namespace, if that is among some. */
+    static SecretsRight secretsOf(ApplicationName application, Set<NamespaceName> secrets) {
+        return secrets.contains(application.namespace())
+                ? SecretsRight.of(Set.of(application.namespace()))
+                : SecretsRight.NONE;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.roster.server.kv;
+
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.KeyQuery;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.QueryKeys;
+import dev.roster.server.store.Operation.ReadKeys;
+import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.OperationResult;
+import dev.roster.server.store.OperationResult.KeyPut;
+import dev.roster.server.store.OperationResult.KeysDeleted;
+import dev.roster.server.store.OperationResult.KeysFound;
+import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the keys of one answer from this member's replica, up to the limits of an answer. For one thread. */
+final class BoundedRead {
+
+    private final Store store;
+    private final Tree tree;
+    private final ReadView view;
+
+    /** What the transaction has written so far; null unless it has made the revision of the view. */
+    private @Nullable List<KeyRange> written;
+    private int keys;
+    private long bytes;
+
+    BoundedRead(Store store, Tree tree, ReadView view) {
+        this.store = store;
+        this.tree = tree;
+        this.view = view;
+    }
+
+    /** Answers a query whose range is that in the store. */
+    KeysFound find(KeyQuery stored, @Nullable Revision at) {
+        KeyQuery query = stored.limit(Math.min(stored.limit(), KeyLimits.MAX_ANSWER_KEYS + 1));
+        KeysFound found = at == null && written != null
+                ? view.queryMidway(query, written)
+                : CompactionMark.viewAt(store, view, tree, at).query(query);
+        List<KeyValue> relative = new ArrayList<>(found.keys().size());
+        for (KeyValue key : found.keys()) {
+            keys++;
+            bytes += tree.bytesOf(key);
+            KeyLimits.checkAnswer(keys, bytes);
+            relative.add(tree.relative(key));
+        }
+        return new KeysFound(relative, found.more(), found.count());
+    }
+
+    /** Answers a transaction from the view alone. Writes are not done: for one that has some, this shows whether it can be answered. */
+    TxnResult evaluate(Txn txn) {
+        boolean holds = view.holds(tree.stored(txn.compares()));
+        List<OperationResult> results = new ArrayList<>();
+        for (Operation operation : holds ? txn.then() : txn.otherwise()) {
+            results.add(read(operation));
+        }
+        return new TxnResult(holds, results, view.revision());
+    }
+
+    /** Adds what a transaction has read to the result that the log had for it. The view is that of this result. */
+    TxnResult complete(Txn asked, TxnResult logged) {
+        written = hasWritten(logged) ? new ArrayList<>() : null;
+        return merge(asked, logged);
+    }
+
+    private static boolean hasWritten(OperationResult result) {
+        return switch (result) {
+            case KeyPut _ -> true;
+            case KeysDeleted deleted -> deleted.count() > 0;
+            case KeysRead _,KeysFound _ -> false;
+            case TxnResult inner -> inner.results().stream().anyMatch(BoundedRead::hasWritten);
+        };
+    }
+
+    private TxnResult merge(Txn asked, TxnResult logged) {
+        Iterator<OperationResult> known = logged.results().iterator();
+        List<OperationResult> results = new ArrayList<>();
+        for (Operation operation : logged.succeeded() ? asked.then() : asked.otherwise()) {
+            results.add(switch (operation) {
+                case PutKey put -> write(put, put.withPrevious(), known.next());
+                case UpdateKey update -> write(update, update.withPrevious(), known.next());
+                case DeleteKeys delete -> write(delete, delete.withPrevious(), known.next());
+                case ReadKeys _,QueryKeys _ -> read(operation);
+                case Txn inner -> merge(inner, (TxnResult) known.next());
+            });
+        }
+        return new TxnResult(logged.succeeded(), results, logged.revision());
+    }
+
+    private OperationResult write(Operation operation, boolean withPrevious, OperationResult logged) {
+        OperationResult result = withPrevious ? read(operation) : logged;
+        if (written != null) {
+            written.add(rangeOf(operation));
+        }
+        return result;
+    }
+
+    private OperationResult read(Operation operation) {
+        return switch (operation) {
+            case PutKey put -> replaced(previous(put, put.withPrevious()));
+            case UpdateKey update -> replaced(previous(update, update.withPrevious()));
+            case DeleteKeys delete -> new KeysDeleted(previous(delete, delete.withPrevious()));
+            case ReadKeys read -> {
+                KeysFound found = find(KeyQuery.of(rangeOf(read)).limit(read.limit()), null);
+                yield new KeysRead(found.keys(), found.more());
+            }
+            case QueryKeys query -> find(query.query().in(rangeOf(query)), query.at());
+            case Txn inner -> evaluate(inner);
+        };
+    }
+
+    private static KeyPut replaced(List<KeyValue> previous) {
+        return new KeyPut(previous.isEmpty() ? null : previous.getFirst());
+    }
+
+    private List<KeyValue> previous(Operation write, boolean wanted) {
+        return wanted ? find(KeyQuery.of(rangeOf(write)), null).keys() : List.of();
+    }
+
+    private KeyRange rangeOf(Operation operation) {
+        return tree.stored(TreeTxn.rangeOf(operation));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.roster.server.kv.consul;
+
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends the sessions whose time is over or whose checks fail. The end of a lease only deletes a key, and cannot release locks. The leader
+ * reaps, but it does no harm if several members do. It reads all sessions once and then follows the history. For one thread.
+ */
+public final class SessionReaper {
+
+    /** Most sessions that are ended side by side in a round. */
+    private static final int MAX_ENDINGS = 256;
+
+    /** Most sessions whose checks are looked at in a round. */
+    private static final int MAX_CHECKED = 1000;
+
+    private static final Logger log = LoggerFactory.getLogger(SessionReaper.class);
+
+    private final Store store;
+    private final EntrySessions sessions;
+    private final Layout layout;
+    private final BiPredicate<String, String> healthy;
+    private final Executor threads;
+    private final Counter lapsed;
+    private final Counter failed;
+
+    /** Sessions that are to end, each with what counts its cause. */
+    private final Map<String, Counter> doomed = new LinkedHashMap<>();
+
+    /** Sessions with checks, in the order of their turns. */
+    private final SequencedSet<String> checked = new LinkedHashSet<>();
+    private @Nullable Revision followed;
+
+    /** @param healthy tells of a node and the id of a check whether that exists and is not critical */
+    public SessionReaper(Store store, EntrySessions sessions, BiPredicate<String, String> healthy, Executor threads,
+            MeterRegistry meters) {
+        this.store = store;
+        this.sessions = sessions;
+        this.layout = sessions.layout();
+        this.healthy = healthy;
+        this.threads = threads;
+        this.lapsed = counter("ttl", meters);
+        this.failed = counter("check", meters);
+    }
+
+    private static Counter counter(String cause, MeterRegistry meters) {
+        return Counter.builder("roster.consul.sessions.invalidated")
+                .description("Sessions of Consul that this member has ended").tag("cause", cause).register(meters);
+    }
+
+    /** Does a round if this member leads. */
+    public void reap(boolean leads) {
+        if (!leads) {
+            forget();
+            return;
+        }
+        try {
+            ReadView view = store.view();
+            follow(view);
+            judgeChecks(view);
+        } catch (RevisionCompactedException e) {
+            forget();
+        } catch (StoreException e) {
+            log.debug("Checks of sessions cannot be judged now", e);
+        }
+        doomed.entrySet().stream().limit(MAX_ENDINGS)
+                .map(one -> CompletableFuture.runAsync(() -> end(one.getKey(), one.getValue()), threads)).toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private void forget() {
+        followed = null;
+        doomed.clear();
+        checked.clear();
+    }
+
+    private void follow(ReadView view) {
+        if (followed == null) {
+            view.scan(layout.sessions.below(""), stored -> {
+                note(view, layout.sessions.nameOf(stored.key()));
+                return true;
+            });
+        } else {
+            for (Layout.Area area : List.of(layout.sessions, layout.alive)) {
+                view.changes(area.below(""), followed, (_, events) -> {
+                    events.forEach(event -> note(view, area.nameOf(event.key())));
+                    return true;
+                });
+            }
+        }
+        followed = view.revision();
+    }
+
+    private void note(ReadView view, String id) {
+        Optional<Session.Terms> terms = termsOf(view, id);
+        if (terms.isEmpty()) {
+            doomed.remove(id);
+            checked.remove(id);
+        } else if (view.find(layout.alive.key(id)).isEmpty()) {
+            doomed.put(id, lapsed);
+        } else if (!terms.get().checks().isEmpty()) {
+            checked.add(id);
+        }
+    }
+
+    private Optional<Session.Terms> termsOf(ReadView view, String id) {
+        return view.find(layout.sessions.key(id)).map(Session::decode).map(Session::terms);
+    }
+
+    private void judgeChecks(ReadView view) {
+        for (String id : checked.stream().limit(MAX_CHECKED).toList()) {
+            checked.addLast(id);
+            termsOf(view, id)
+                    .filter(terms -> !terms.checks().stream().allMatch(check -> healthy.test(terms.node(), check)))
+                    .ifPresent(_ -> doomed.putIfAbsent(id, failed));
+        }
+    }
+
+    private void end(String id, Counter cause) {
+        try {
+            if (AuditContext.outside(() -> sessions.end(id, (_, _) -> {}))) {
+                cause.increment();
+            }
+        } catch (StoreException e) {
+            log.debug("Session {} is ended in a later round", id, e);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.roster.server.overview;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.coordination.ClaimDirectory;
+import dev.roster.server.coordination.OrderedClaims;
+import dev.roster.server.registry.HealthSurvey;
+import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+/** Asks each feature how a namespace stands. May be used by any thread; reads no documents, and asks no other member. */
+public final class NamespaceSummaries {
+    /** From when a lock for which others wait needs attention: jobs that take turns are done sooner. */
+    private static final Duration HELD_LONG = Duration.ofMinutes(15);
+
+    private final Store store;
+    private final HealthSurvey survey;
+    private final ItemAdoptions items;
+    private final ChangeSets changeSets;
+    private final GrayReleases grayReleases;
+    private final ClaimDirectory claims;
+    private final Emergencies emergencies;
+    private final HostMaintenances hosts;
+    private final InstantSource clock;
+
+    /** Makes it. */
+    public NamespaceSummaries(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
+            GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
+            InstantSource clock) {
+        this.store = store;
+        this.survey = survey;
+        this.items = items;
+        this.changeSets = changeSets;
+        this.grayReleases = grayReleases;
+        this.claims = claims;
+        this.emergencies = emergencies;
+        this.hosts = hosts;
+        this.clock = clock;
+    }
+
+    /** Returns what the caller may read of a namespace. */
+    public NamespaceSummary of(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, null);
+        boolean readsItems = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS);
+        boolean readsServices = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
+        return new NamespaceSummary(
+                survey.byNeed(namespace).stream().filter(service -> caller.may(Role.READER, service.key().place()))
+                        .toList(),
+                items.all(caller, namespace), readsItems ? changeSets.pending(caller, namespace) : List.of(),
+                readsItems ? NamespaceRules.read(store.view(), namespace).approvals() : 0,
+                grayReleases.active(caller, namespace), longHeld(caller, namespace),
+                readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
+                readsServices ? hosts.list(caller, namespace).hosts() : List.of());
+    }
+
+    /** The store does not say when a holder's turn came, so the time that it has waited counts too. */
+    private List<OrderedClaims> longHeld(Caller caller, NamespaceName namespace) {
+        Instant before = clock.instant().minus(HELD_LONG);
+        return claims.contendedLocks(caller, namespace).stream()
+                .filter(lock -> lock.claims().getFirst().since().isBefore(before))
+                .sorted(Comparator.comparing(lock -> lock.claims().getFirst().since())).toList();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.roster.server.overview;
+
+import dev.roster.server.config.Emergencies.Unreviewed;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.delivery.ItemAdoption;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.coordination.OrderedClaims;
+import dev.roster.server.registry.HealthIssue;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.ServiceHealth;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+/**
+ * How a namespace stands, as far as one caller may read it.
+ *
+ * @param services all of them, the worst first
+ * @param items all of them, by name
+ * @param changeSets those that are neither published nor abandoned, newest first
+ * @param approvals how many approvals end a review
+ * @param grayReleases those that run or are paused
+ * @param locks those that are held for long while others wait, the oldest first
+ * @param emergencies versions that were published without review and wait for one
+ * @param maintenance hosts that are being worked on
+ */
+public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
+        int approvals,
+        List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
+        List<HostMaintenance> maintenance) {
+
+    private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
+            ChangeSet.Status.SCHEDULED);
+
+    /** Returns the services that need attention, the worst first. */
+    public List<ServiceHealth> servicesInNeed() {
+        return only(services, service -> service.need() == HealthIssue.Need.ATTENTION);
+    }
+
+    /** Returns the items that a client could not apply, first those of most such clients. */
+    public List<ItemAdoption> failedItems() {
+        return items.stream().filter(item -> item.failed() > 0).sorted(Comparator.comparingInt(item -> -item.failed()))
+                .toList();
+    }
+
+    /** Returns the change sets that were not published at their time. */
+    public List<ChangeSet> failedChangeSets() {
+        return only(changeSets, set -> set.failure() != null);
+    }
+
+    /** Returns the other change sets that wait: for reviewers, for somebody to publish them, or for their time. */
+    public List<ChangeSet> waitingChangeSets() {
+        return only(changeSets, set -> set.failure() == null && WAITING.contains(set.status()));
+    }
+
+    /** Returns the part that an owner answers for. Hosts have no owner, and stay. */
+    public NamespaceSummary of(String owner) {
+        Map<ItemName, String> owners = itemOwners();
+        return new NamespaceSummary(only(services, service -> owner.equals(service.owner())),
+                only(items, item -> owner.equals(item.details().owner())),
+                only(changeSets, set -> ownersOf(set, owners).anyMatch(owner::equals)), approvals,
+                only(grayReleases, release -> owner.equals(owners.get(release.item().name()))),
+                only(locks, lock -> owner.equals(lock.claims().getFirst().owner())),
+                only(emergencies, version -> owner.equals(owners.get(version.item().name()))), maintenance);
+    }
+
+    /** Returns for each owner how much needs attention in {@linkplain #of its part}. */
+    public ServiceHealth.Distribution owners() {
+        Map<ItemName, String> owners = itemOwners();
+        Map<String, Integer> counts = new TreeMap<>();
+        Consumer<String> count = owner -> counts.merge(owner, 1, Integer::sum);
+        servicesInNeed().forEach(service -> Optional.ofNullable(service.owner()).ifPresent(count));
+        failedItems().forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
+        failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
+        locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
+        return ServiceHealth.Distribution.of(counts);
+    }
+
+    private Map<ItemName, String> itemOwners() {
+        Map<ItemName, String> owners = new HashMap<>();
+        items.forEach(item -> Optional.ofNullable(item.details().owner())
+                .ifPresent(owner -> owners.put(item.item().name(), owner)));
+        return owners;
+    }
+
+    private static Stream<String> ownersOf(ChangeSet set, Map<ItemName, String> owners) {
+        return Stream.concat(Stream.of(set.author()),
+                set.items().stream().flatMap(item -> Stream.ofNullable(owners.get(item)))).distinct();
+    }
+
+    private static <T> List<T> only(List<T> all, Predicate<T> wanted) {
+        return all.stream().filter(wanted).toList();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.roster.server.protocol;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import io.micrometer.core.instrument.Timer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one way from a protocol to the features. It does for a call what {@code web} does for a request of the API: finds out who calls,
+ * takes their share, says what the audit log is to tell, and measures. Thread-safe; never blocks.
+ */
+public final class CallPipeline {
+
+    private static final Logger log = LoggerFactory.getLogger(CallPipeline.class);
+
+    private final Protocol protocol;
+    private final NamespaceName namespace;
+    private final CallPipelines.Parts parts;
+    private final Semaphore threads;
+    private final Map<Series, Timer> timers = new ConcurrentHashMap<>();
+
+    private record Series(String operation, String outcome) {}
+
+    /**
+     * The namespace of a call, whose quotas it counts against.
+     *
+     * @param admitsAnonymous whether {@link AnonymousAccess} holds there as it does in the protocol's own
+     */
+    public record Scope(NamespaceName namespace, boolean admitsAnonymous) {}
+
+    CallPipeline(Protocol protocol, NamespaceName namespace, CallPipelines.Parts parts, Semaphore threads) {
+        this.protocol = protocol;
+        this.namespace = namespace;
+        this.parts = parts;
+        this.threads = threads;
+    }
+
+    /** Returns the namespace in which the protocol's clients work. */
+    public NamespaceName namespace() {
+        return namespace;
+    }
+
+    /** Makes a call of which the audit log names no target. */
+    public <T> CompletableFuture<T> call(Operation operation, Peer peer, @Nullable Credentials credentials,
+            Function<Caller, CompletableFuture<T>> work) {
+        return call(operation, peer, credentials, Map::of, work);
+    }
+
+    /**
+     * Makes a call.
+     *
+     * @param credentials null if the client has sent none: then its certificate counts, or {@link AnonymousAccess}
+     * @param target what the call is about, by name; asked only for an entry of the audit log
+     * @param work runs at once if the caller is known, else later on the thread of the peer. The call lasts until its future completes
+     * @return what came of it; fails with the bare cause. If that of a {@linkplain Operation#lasting lasting} call is cancelled, or the gate
+     *     ends it, the future of its work fails alike
+     */
+    public <T> CompletableFuture<T> call(Operation operation, Peer peer, @Nullable Credentials credentials,
+            Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
+        return callIn(new Scope(namespace, true), operation, peer, credentials, target, work);
+    }
+
+    /** Makes a call in a namespace that the client has chosen. Its target says which, as {@code namespace}. */
+    public <T> CompletableFuture<T> callIn(Scope scope, Operation operation, Peer peer,
+            @Nullable Credentials credentials,
+            Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
+        return new CallContext<>(this, parts, scope, operation, peer, target, work).begin(credentials);
+    }
+
+    /** Returns what the API would say of a failure, for the protocol to put in its words. One that nobody foresaw is logged. */
+    public ProblemReport problem(Throwable failure) {
+        return parts.problems().find(failure).orElseGet(() -> {
+            if (!(ProblemTable.unwrap(failure) instanceof CancellationException)) {
+                log.error("A call by the protocol {} has failed", protocol.label(), failure);
+            }
+            return ProblemReport.of(ProblemKind.INTERNAL_ERROR, null);
+        });
+    }
+
+    /** Tells whether this member is stopping. */
+    public boolean isStopping() {
+        return parts.lasting().isStopping();
+    }
+
+    /** Returns the target of an entry of the audit log, with where the call came by. */
+    Map<String, String> target(Map<String, String> named) {
+        Map<String, String> target = new TreeMap<>(named);
+        target.put("protocol", protocol.label());
+        target.putIfAbsent("namespace", namespace.value());
+        return target;
+    }
+
+    /** Runs a task where it may block, or throws that too many do. */
+    void onOwnThread(Runnable task) {
+        if (!threads.tryAcquire()) {
+            throw new ProblemException(
+                    ProblemReport.of(ProblemKind.OVERLOADED, "Too many calls are waiting; nothing was done"));
+        }
+        parts.threads().execute(() -> {
+            try {
+                task.run();
+            } finally {
+                threads.release();
+            }
+        });
+    }
+
+    void measure(Operation operation, String outcome, long nanos) {
+        timers.computeIfAbsent(new Series(operation.name(), outcome), this::timer).record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private Timer timer(Series series) {
+        return Timer.builder("roster.protocol.calls").description("Calls by foreign protocols that have ended")
+                .tags("protocol", protocol.label(), "operation", series.operation, "outcome", series.outcome)
+                .register(parts.meters());
+    }
+}

@@ -1,0 +1,149 @@
+package dev.roster.server.protocol.config;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.config.effective.ConfigEnvironments;
+import dev.roster.server.config.effective.ConfigEnvironments.Basis;
+import dev.roster.server.config.effective.ConfigEnvironments.Reading;
+import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.Caller;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.DigestUtils;
+
+/**
+ * Makes answers and keeps them: all instances of an application ask the same. One that was kept is given only if its items are
+ * unchanged and the caller may read them all, so nothing has to be invalidated. Thread-safe; its callers may have to wait.
+ */
+public final class ResponseCache {
+
+    private static final int MAX_KEPT_BYTES = 32 * 1024 * 1024;
+
+    /** About what the objects around a kept answer take. */
+    private static final int ENTRY_BYTES = 1024;
+
+    /** Longest wait for the leader's word. After that an old answer is better than an application that cannot start. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final ConfigEnvironments environments;
+    private final BooleanSupplier caughtUp;
+    private final FairCpuExecutor heavy;
+    private final Cache<ConfigRequest, Answer> kept = Caffeine.newBuilder().maximumWeight(MAX_KEPT_BYTES)
+            .executor(Runnable::run)
+            .weigher((ConfigRequest request, Answer answer) -> ENTRY_BYTES + request.bytes() + answer.body.length
+                    + answer.basis.bytes())
+            .build();
+
+    /** Requests whose answer is being made. Others with the same request wait here, where they do not fill the queue of heavy work. */
+    private final Map<ConfigRequest, CountDownLatch> making = new ConcurrentHashMap<>();
+    private final Counter made;
+    private final Counter unconfirmed;
+
+    /** A body, which nobody changes, with its entity tag. */
+    static final class Answer {
+        private final byte[] body;
+        private final @Nullable String tag;
+        private final Basis basis;
+
+        private Answer(byte[] body, Basis basis) {
+            this.body = body;
+            this.tag = basis.showsSecrets() ? null : '"' + DigestUtils.md5DigestAsHex(body) + '"';
+            this.basis = basis;
+        }
+
+        byte[] body() {
+            return body;
+        }
+
+        /** Returns null if it has secrets: tags end up in logs, and a secret could be guessed by one. */
+        @Nullable
+        String tag() {
+            return tag;
+        }
+    }
+
+    /**
+     * Makes it, with nothing kept.
+     *
+     * @param caughtUp tells whether this member has had all data once since it started
+     */
+    public ResponseCache(ConfigEnvironments environments, BooleanSupplier caughtUp, FairCpuExecutor heavy,
+            MeterRegistry meters) {
+        this.environments = environments;
+        this.caughtUp = caughtUp;
+        this.heavy = heavy;
+        this.made = Counter.builder("roster.protocol.config.made")
+                .description("Answers to clients of Spring Cloud Config that were made anew").register(meters);
+        this.unconfirmed = Counter.builder("roster.protocol.config.unconfirmed")
+                .description("Reads of clients of Spring Cloud Config that no leader confirmed as current")
+                .register(meters);
+    }
+
+    /** Tells whether requests are answered, even without a leader. */
+    boolean isReady() {
+        return caughtUp.getAsBoolean();
+    }
+
+    /**
+     * Returns the answer to a request.
+     *
+     * @throws Exception why there is none, as {@link FairCpuExecutor#call} hands it on
+     */
+    Answer get(Caller caller, ConfigRequest request) throws Exception {
+        catchUp();
+        Answer known = find(caller, request);
+        if (known != null) {
+            return known;
+        }
+        CountDownLatch own = new CountDownLatch(1);
+        CountDownLatch other = making.putIfAbsent(request, own);
+        try {
+            if (other != null) {
+                other.await();
+            }
+            Answer meanwhile = find(caller, request);
+            return meanwhile != null ? meanwhile : heavy.call(CallerQuota.holder(caller), () -> make(caller, request));
+        } finally {
+            making.remove(request, own);
+            own.countDown();
+        }
+    }
+
+    /** These clients ask once, when they are told to refresh: what a lagging member gave them would stay. */
+    private void catchUp() throws InterruptedException {
+        if (!environments.catchUp(PATIENCE)) {
+            if (!isReady()) {
+                throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
+                        "This member has not caught up since it started; ask another"));
+            }
+            unconfirmed.increment();
+        }
+    }
+
+    private @Nullable Answer find(Caller caller, ConfigRequest request) {
+        Answer answer = kept.getIfPresent(request);
+        return answer != null && answer.basis.holdsFor(caller) ? answer : null;
+    }
+
+    private Answer make(Caller caller, ConfigRequest request) {
+        Reading reading = environments.open(caller, request.query())
+                .orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.NOT_FOUND, "No such label: "
+                        + request.label()
+                        + ". Let a namespace follow that branch, or name one in roster.protocol.config.labels")));
+        byte[] body = new AnswerWriter(request, reading).write();
+        Answer answer = new Answer(body, reading.basis());
+        kept.put(request, answer);
+        made.increment();
+        return answer;
+    }
+}

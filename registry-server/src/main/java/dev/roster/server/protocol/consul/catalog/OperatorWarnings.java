@@ -1,0 +1,65 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.security.Caller;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator of what goes wrong without clients saying so. Everything is counted, and each kind is logged now and then. */
+final class OperatorWarnings {
+    private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_LOGGED_CHARACTERS = 500;
+    private static final Logger log = LoggerFactory.getLogger(OperatorWarnings.class);
+
+    enum Kind {
+        REFUSED_REGISTRATION, UNSUPPORTED_CHECK, UNKNOWN_ID, AMBIGUOUS_ID, BROKEN_DEFINITIONS
+    }
+
+    private final MeterRegistry meters;
+    private final Map<Kind, Long> loggedAtNanos = new HashMap<>();
+
+    OperatorWarnings(MeterRegistry meters) {
+        this.meters = meters;
+        for (Kind kind : Kind.values()) {
+            var _ = counter(kind);
+        }
+    }
+
+    void note(Kind kind, Caller caller, String what) {
+        counter(kind).increment();
+        if (isDue(kind)) {
+            log.warn("Consul, {} at {}: {}", caller.name(), caller.address(),
+                    what.substring(0, Math.min(what.length(), MAX_LOGGED_CHARACTERS)).replaceAll("\\p{Cntrl}", " "));
+        }
+    }
+
+    /** Notes those checks for the agent that members cannot make. */
+    void noteUnsupported(Caller caller, List<DeclaredCheck> checks) {
+        for (DeclaredCheck check : checks) {
+            if (check.result() instanceof DeclaredCheck.Fixed fixed) {
+                note(Kind.UNSUPPORTED_CHECK, caller, check.id() + " stays critical. " + fixed.output());
+            }
+        }
+    }
+
+    private Counter counter(Kind kind) {
+        return Counter.builder("roster.consul.troubles").description("Registrations and calls that need an operator")
+                .tag("kind", kind.name().toLowerCase(Locale.ROOT)).register(meters);
+    }
+
+    private synchronized boolean isDue(Kind kind) {
+        long now = meters.config().clock().monotonicTime();
+        Long last = loggedAtNanos.get(kind);
+        boolean due = last == null || now - last >= LOG_PAUSE_NANOS;
+        if (due) {
+            loggedAtNanos.put(kind, now);
+        }
+        return due;
+    }
+}

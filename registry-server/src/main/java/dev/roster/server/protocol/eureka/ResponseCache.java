@@ -1,0 +1,113 @@
+package dev.roster.server.protocol.eureka;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Rights;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes each answer once, and keeps it until the registry changes. Thread-safe; never blocks.
+ *
+ * <p>Answers are made in two lanes of one thread each, so that full fetches hold up nothing else. A lane always makes an answer from the
+ * newest snapshot. That answer serves all requests that were waiting when it was begun, so the work does not grow with the number of
+ * clients, however fast the registry changes.
+ */
+final class ResponseCache {
+
+    /** Holds the largest registry in both formats, beside thousands of small answers. */
+    private static final long MAX_BYTES = 32L * 1024 * 1024;
+
+    /** About what the objects around an answer take. */
+    private static final int ENTRY_BYTES = 512;
+
+    /** Changes leave a delta as time passes. Telling them a little longer does no harm. */
+    private static final long DELTA_KEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A full fetch is reused for one second per so many instances, even if it is outdated: the next delta makes up for it. */
+    private static final int INSTANCES_PER_SECOND_OF_REUSE = 5000;
+    private static final int MAX_SECONDS_OF_REUSE = 30;
+
+    private final RegistryIndex index;
+    private final Eureka.Lanes lanes;
+    private final LongSupplier nanos;
+    private final Listings listings = new Listings();
+
+    /** Orders requests and the beginnings of answers. */
+    private final AtomicLong turns = new AtomicLong();
+
+    private final Cache<Key, Made> made = Caffeine.newBuilder().executor(Runnable::run).maximumWeight(MAX_BYTES)
+            .weigher(ResponseCache::weigh).build();
+
+    /** @param rights null for all who read the whole namespace */
+    private record Key(RegistryQuery question, Document.Format format, @Nullable Rights rights) {}
+
+    private record Made(Reply reply, long changedAt, int instances, long turn, long atNanos) {}
+
+    ResponseCache(RegistryIndex index, Eureka.Lanes lanes, LongSupplier nanos) {
+        this.index = index;
+        this.lanes = lanes;
+        this.nanos = nanos;
+    }
+
+    CompletableFuture<Reply> to(Caller caller, RegistryQuery question, Document.Format format) {
+        return index.current(caller).thenCompose(snapshot -> {
+            Key key = new Key(question, format, snapshot.showsAll() ? null : caller.rights());
+            Made kept = made.getIfPresent(key);
+            return kept != null && stillHolds(kept, question, snapshot)
+                    ? completedFuture(kept.reply)
+                    : queue(caller, key);
+        });
+    }
+
+    private boolean stillHolds(Made kept, RegistryQuery question, RegistrySnapshot snapshot) {
+        long age = nanos.getAsLong() - kept.atNanos;
+        if (kept.changedAt == question.changedAt(snapshot)) {
+            return !(question instanceof RegistryQuery.Delta) || age < DELTA_KEPT_NANOS;
+        }
+        int reuseSeconds = Math.min(kept.instances / INSTANCES_PER_SECOND_OF_REUSE, MAX_SECONDS_OF_REUSE);
+        return question instanceof RegistryQuery.Everything && age < TimeUnit.SECONDS.toNanos(reuseSeconds);
+    }
+
+    private CompletableFuture<Reply> queue(Caller caller, Key key) {
+        long asked = turns.incrementAndGet();
+        try {
+            return CompletableFuture.supplyAsync(() -> make(caller, key, asked),
+                    key.question instanceof RegistryQuery.Everything ? lanes.fullFetches() : lanes.others());
+        } catch (RejectedExecutionException e) {
+            throw Reply.refusal(ProblemKind.OVERLOADED, "Too many reads are waiting; try again or ask another member");
+        }
+    }
+
+    private Reply make(Caller caller, Key key, long asked) {
+        long turn = turns.incrementAndGet();
+        RegistrySnapshot snapshot = index.recent(caller);
+        Made kept = made.getIfPresent(key);
+        if (kept != null && (kept.turn > asked || stillHolds(kept, key.question, snapshot))) {
+            return kept.reply;
+        }
+        Optional<? extends Listing> listing = listings.find(key.question, snapshot);
+        Reply reply = listing.<Reply>map(found -> new Content(key.format, found::write))
+                .orElse(key.question instanceof RegistryQuery.Delta ? Reply.FETCH_ALL : Reply.NOT_FOUND);
+        made.put(key, new Made(reply, key.question.changedAt(snapshot), listing.map(Listing::size).orElse(0), turn,
+                nanos.getAsLong()));
+        return reply;
+    }
+
+    /** The names in a question are as long as its caller likes. No answer counts for so much that it would be made for each request. */
+    private static int weigh(Key key, Made answer) {
+        long bytes = answer.reply instanceof Content content ? content.bytes() : 0;
+        return (int) Math.min(ENTRY_BYTES + 2L * key.question.toString().length() + bytes, MAX_BYTES / 2);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.registry.HealthIssue.Kind;
+import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.ServiceHealth.Distribution;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what needs attention, and why. It looks at the service alone, so the same service is always judged alike. */
+final class HealthEvaluator {
+    private HealthEvaluator() {}
+
+    static ServiceHealth judge(RegisteredService service) {
+        List<RegisteredInstance> instances = service.instances();
+        int healthy = (int) instances.stream().filter(instance -> instance.status().isHealthy()).count();
+        Map<String, Integer> versions = count(instances, SharedTrait.Kind.VERSION);
+        String owner = service.definition().owner();
+        return new ServiceHealth(service.key(), concern(service, healthy), instances.size(), healthy,
+                Distribution.of(versions),
+                Distribution.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
+                words(service.key(), owner, versions), InstanceAddresses.of(instances));
+    }
+
+    private static @Nullable HealthIssue concern(RegisteredService service, int healthy) {
+        List<RegisteredInstance> all = service.instances();
+        if (all.isEmpty()) {
+            return new HealthIssue(Kind.NO_INSTANCE, 0, 0, null, "", null, null, List.of());
+        }
+        Map<Kind, List<RegisteredInstance>> concerned = new EnumMap<>(Kind.class);
+        for (RegisteredInstance instance : all) {
+            Kind kind = kind(instance);
+            if (kind != null) {
+                concerned.computeIfAbsent(kind, _ -> new ArrayList<>()).add(instance);
+            }
+        }
+        List<RegisteredInstance> failing = Stream.of(Kind.DOWN, Kind.FLAPPING)
+                .flatMap(kind -> concerned.getOrDefault(kind, List.of()).stream()).toList();
+        if (!failing.isEmpty() && (healthy == 0 || service.protection().isActive())) {
+            return concern(healthy == 0 ? Kind.NONE_UP : Kind.PROTECTED, failing, all);
+        }
+        // Others carry the traffic while one starts.
+        if (healthy > 0) {
+            concerned.remove(Kind.STARTING);
+        }
+        return concerned.entrySet().stream().findFirst().map(worst -> concern(worst.getKey(), worst.getValue(), all))
+                .orElse(null);
+    }
+
+    /** Returns what is not simply well about an instance, null if nothing is. */
+    private static @Nullable Kind kind(RegisteredInstance instance) {
+        InstanceStatus status = instance.status();
+        return switch (instance.statusSource()) {
+            case MAINTENANCE -> Kind.MAINTENANCE;
+            case FLAPPING -> Kind.FLAPPING;
+            case OVERRIDDEN -> status.isHealthy()
+                    ? Kind.OVERRIDDEN
+                    : status == InstanceStatus.DRAINING ? Kind.DRAINING : Kind.OUT_OF_SERVICE;
+            case REGISTERED, CHECKED -> switch (status) {
+                case DOWN -> Kind.DOWN;
+                case WARNING -> Kind.WARNING;
+                case STARTING -> Kind.STARTING;
+                case DRAINING -> Kind.DRAINING;
+                case OUT_OF_SERVICE -> Kind.OUT_OF_SERVICE;
+                case UP -> hasOtherWeight(instance) ? Kind.OVERRIDDEN : null;
+            };
+        };
+    }
+
+    private static boolean hasOtherWeight(RegisteredInstance instance) {
+        OperatorOverride override = instance.interventions().override();
+        return override != null && override.weight() != null;
+    }
+
+    private static HealthIssue concern(Kind kind, List<RegisteredInstance> concerned, List<RegisteredInstance> all) {
+        Reason reason = mostFrequent(concerned);
+        Instant since = concerned.stream().map(RegisteredInstance::statusSince).min(Comparator.naturalOrder())
+                .orElse(null);
+        return new HealthIssue(kind, concerned.size(), all.size(), reason.check(), reason.detail(), reason.by(), since,
+                kind.need() == HealthIssue.Need.ATTENTION ? shared(concerned, all) : List.of());
+    }
+
+    /** Why an instance is as it is: the check that it does not pass, or who has decided so, and what they said. */
+    record Reason(@Nullable String check, String detail, @Nullable String by) {}
+
+    private static Reason mostFrequent(List<RegisteredInstance> concerned) {
+        Map<Reason, Integer> reasons = new HashMap<>();
+        Reason most = reason(concerned.getFirst());
+        for (RegisteredInstance instance : concerned) {
+            Reason reason = reason(instance);
+            if (reasons.merge(reason, 1, Integer::sum) > reasons.getOrDefault(most, 0)) {
+                most = reason;
+            }
+        }
+        return most;
+    }
+
+    static Reason reason(RegisteredInstance instance) {
+        HostMaintenance maintenance = instance.interventions().maintenance();
+        if (maintenance != null) {
+            return new Reason(null, maintenance.reason(), maintenance.by());
+        }
+        OperatorOverride override = instance.interventions().override();
+        if (override != null && (override.status() != null || instance.status() == InstanceStatus.UP)) {
+            return new Reason(null, override.reason(), override.by());
+        }
+        return instance.checks().stream().filter(check -> check.status() != CheckStatus.PASSING)
+                .max(Comparator.comparing(CheckState::status))
+                .map(check -> new Reason(check.check().id().value(), check.output(), null))
+                .orElse(new Reason(null, "", null));
+    }
+
+    /** Returns what all of some instances have, and none of the others: it may be the cause. One alone differs in too much. */
+    static List<SharedTrait> shared(List<RegisteredInstance> some, List<RegisteredInstance> all) {
+        return some.size() == all.size()
+                ? List.of()
+                : Stream.of(SharedTrait.Kind.values())
+                        .filter(kind -> some.size() > 1 || kind == SharedTrait.Kind.VERSION)
+                        .flatMap(kind -> shared(kind, some, all).stream()).toList();
+    }
+
+    private static List<SharedTrait> shared(SharedTrait.Kind kind, List<RegisteredInstance> some,
+            List<RegisteredInstance> all) {
+        String value = value(some.getFirst(), kind);
+        return value != null && count(some, kind).getOrDefault(value, 0) == some.size()
+                && count(all, kind).getOrDefault(value, 0) == some.size()
+                        ? List.of(new SharedTrait(kind, value))
+                        : List.of();
+    }
+
+    static @Nullable String value(RegisteredInstance instance, SharedTrait.Kind kind) {
+        return switch (kind) {
+            case VERSION -> instance.registration().traits().version();
+            case ZONE -> instance.registration().traits().zone();
+            case HOST -> instance.registration().endpoint().host();
+        };
+    }
+
+    static Map<String, Integer> count(List<RegisteredInstance> instances, SharedTrait.Kind kind) {
+        return count(instances, instance -> value(instance, kind));
+    }
+
+    private static Map<String, Integer> count(List<RegisteredInstance> instances,
+            Function<RegisteredInstance, @Nullable String> value) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (RegisteredInstance instance : instances) {
+            String one = value.apply(instance);
+            if (one != null) {
+                counts.merge(one, 1, Integer::sum);
+            }
+        }
+        return counts;
+    }
+
+    private static @Nullable Instant changedAt(RegisteredService service) {
+        RegisteredService.DefinedService defined = service.defined();
+        return Stream.concat(defined == null ? Stream.of() : Stream.of(defined.definedAt()),
+                service.instances().stream()
+                        .flatMap(instance -> Stream.of(instance.statusSince(), instance.registeredAt())))
+                .max(Comparator.naturalOrder()).orElse(null);
+    }
+
+    private static String words(ServiceKey key, @Nullable String owner, Map<String, Integer> versions) {
+        return (key.name().value() + '\n' + (owner == null ? "" : owner) + '\n' + String.join("\n", versions.keySet()))
+                .toLowerCase(Locale.ROOT);
+    }
+}

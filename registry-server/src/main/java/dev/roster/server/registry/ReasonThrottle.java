@@ -1,0 +1,48 @@
+package dev.roster.server.registry;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * How often the reason for a check's status may change while the status does not. Each member counts for itself, and may forget:
+ * what comes of that is one more write. Thread-safe.
+ */
+final class ReasonThrottle {
+
+    /** Between two reasons. */
+    static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** Most checks that are remembered. */
+    static final int MAX_CHECKS = 10_000;
+
+    private final InstantSource clock;
+    private final Map<Subject, Instant> changes = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Subject, Instant> eldest) {
+            return size() > MAX_CHECKS;
+        }
+    };
+
+    ReasonThrottle(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    private record Subject(InstanceKey instance, CheckId check) {}
+
+    /** Tells whether the last change is long enough ago. */
+    synchronized boolean mayChange(InstanceKey instance, CheckId check) {
+        Instant last = changes.get(new Subject(instance, check));
+        // A clock that was set back must not silence a check.
+        return last == null || Duration.between(last, clock.instant()).abs().compareTo(INTERVAL) >= 0;
+    }
+
+    /** Notes that the result of a check is written now. */
+    synchronized void changed(InstanceKey instance, CheckId check) {
+        Subject subject = new Subject(instance, check);
+        changes.remove(subject);
+        changes.put(subject, clock.instant());
+    }
+}

@@ -1,0 +1,134 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts what this member's replica shows, for metrics, and says in the log which services are protected. It reads only the
+ * services that have changed since the last count. {@link #count} is to be called by one thread, now and then.
+ */
+public final class RegistryCounts {
+    private static final Logger log = LoggerFactory.getLogger(RegistryCounts.class);
+
+    private final Store store;
+    private volatile Counts counts = new Counts(0, 0, 0, Map.of(), Set.of());
+    private final Map<ServiceKey, OfService> services = new HashMap<>();
+    private @Nullable Revision counted;
+
+    /**
+     * Makes it.
+     *
+     * @param meters asks for the numbers of the last count
+     */
+    public RegistryCounts(Store store, MeterRegistry meters) {
+        this.store = store;
+        Gauge.builder("roster.registry.services", this, census -> census.counts.services())
+                .description("Services").register(meters);
+        Gauge.builder("roster.registry.services.protected", this, census -> census.counts.protectedServices().size())
+                .description("Services whose callers are given all instances because too few are healthy")
+                .register(meters);
+        Gauge.builder("roster.registry.instances.flapping", this, census -> census.counts.flapping())
+                .description("Instances that stay out because they change too often").register(meters);
+        Gauge.builder("roster.registry.instances.duplicate", this, census -> census.counts.duplicates())
+                .description("Instances that have the host and port of another one of the same service")
+                .register(meters);
+        for (InstanceStatus status : InstanceStatus.values()) {
+            Gauge.builder("roster.registry.instances", this,
+                    census -> census.counts.instances().getOrDefault(status, 0))
+                    .description("Instances").tag("status", status.label()).register(meters);
+        }
+    }
+
+    private record Counts(int services, int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
+            Set<ServiceKey> protectedServices) {}
+
+    private record OfService(int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
+            boolean isProtected) {}
+
+    /** Brings the numbers up to date. */
+    public void count() {
+        ReadView view = store.view();
+        RegistryView registry = new RegistryView(view);
+        Set<ServiceKey> changed = changedSinceTheLastCount(view);
+        counted = null;
+        if (changed == null) {
+            services.clear();
+            registry.forEachService(this::note);
+        } else {
+            changed.forEach(service -> note(registry.service(service)));
+        }
+        counted = view.revision();
+        if (changed == null || !changed.isEmpty()) {
+            sumUp();
+        }
+    }
+
+    /** Returns null if that is not known. */
+    private @Nullable Set<ServiceKey> changedSinceTheLastCount(ReadView view) {
+        Revision last = counted;
+        if (last == null) {
+            return null;
+        }
+        Set<ServiceKey> changed = new HashSet<>();
+        try (ChangeCursor cursor = store.cursor(List.of(RegistryKeys.all()), last, () -> {})) {
+            while (view.revision().isAfter(cursor.position())) {
+                cursor.read(view.revision().value(), (_, events) -> {
+                    events.forEach(event -> changed.add(RegistryKeys.service(event.key())));
+                    return true;
+                });
+            }
+            return changed;
+        } catch (RevisionCompactedException e) {
+            return null;
+        }
+    }
+
+    private void note(RegisteredService service) {
+        if (!service.exists()) {
+            services.remove(service.key());
+            return;
+        }
+        Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
+        service.instances().forEach(instance -> instances.merge(instance.status(), 1, Integer::sum));
+        int flapping = (int) service.instances().stream().filter(RegisteredInstance::isFlapping).count();
+        int addresses = (int) service.instances().stream().map(instance -> instance.registration().endpoint())
+                .map(endpoint -> endpoint.host() + ' ' + endpoint.port()).distinct().count();
+        Protection protection = service.protection();
+        if (protection.isActive() && !counts.protectedServices().contains(service.key())) {
+            log.warn("Service {} is protected: {} of {} instances are healthy, less than {} of them;"
+                    + " callers are given all", service.key(), protection.healthy(), protection.serving(),
+                    protection.threshold());
+        }
+        services.put(service.key(),
+                new OfService(flapping, service.instances().size() - addresses, instances, protection.isActive()));
+    }
+
+    private void sumUp() {
+        Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
+        Set<ServiceKey> protectedServices = new HashSet<>();
+        services.forEach((key, service) -> {
+            service.instances().forEach((status, count) -> instances.merge(status, count, Integer::sum));
+            if (service.isProtected()) {
+                protectedServices.add(key);
+            }
+        });
+        counts.protectedServices().stream().filter(service -> !protectedServices.contains(service))
+                .forEach(service -> log.info("Service {} is protected no longer", service));
+        counts = new Counts(services.size(), services.values().stream().mapToInt(OfService::flapping).sum(),
+                services.values().stream().mapToInt(OfService::duplicates).sum(), instances, protectedServices);
+    }
+}

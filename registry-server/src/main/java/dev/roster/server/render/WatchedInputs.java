@@ -1,0 +1,300 @@
+package dev.roster.server.render;
+
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.kv.KeyEntry;
+import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.watch.ConfigState;
+import dev.roster.client.RosterClient;
+import dev.roster.client.RosterException;
+import dev.roster.client.RosterRejectedException;
+import dev.roster.client.Watched;
+import dev.roster.server.render.FileReport.Outcome;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows whatever the template of one file reads, from when it first does until it does no more. What has not been told yet reads
+ * as nothing, so that one run finds all that is needed; the content of such a run is dropped. For one thread at a time.
+ */
+final class WatchedInputs implements Inputs, AutoCloseable {
+
+    /** Each has a connection and a thread of its own. */
+    static final int MAX_KEY_WATCHES = 32;
+
+    private final RosterClient client;
+    private final FileDefinition file;
+    private final Changes changes;
+    private final Map<Name, Watched<ServiceInstances>> services = new HashMap<>();
+    private final Map<Name, Watched<ConfigState>> configs = new HashMap<>();
+    private final Map<Name, FollowedKeys> keys = new HashMap<>();
+    private final Map<Name, List<Instance>> lastCallable = new HashMap<>();
+
+    /** Of the run at hand. One state for each name, however often the template asks. */
+    private final Map<Name, Optional<ServiceInstances>> servicesRead = new HashMap<>();
+    private final Map<Name, Optional<ConfigState>> configsRead = new HashMap<>();
+    private final Map<Name, List<KeyEntry>> keysRead = new HashMap<>();
+    private final Set<String> untold = new TreeSet<>();
+    private final Set<String> kept = new TreeSet<>();
+    private boolean lastGoodWillDo;
+
+    /** Is told of changes, by threads of the client. */
+    interface Changes {
+        void changed();
+
+        /** Called by a listener of the client, which acknowledges the change when that returns. */
+        void serviceChanged();
+    }
+
+    private record Name(String kind, String namespace, String name) {
+        @Override
+        public String toString() {
+            return kind + " '" + name + "' of the namespace " + namespace;
+        }
+    }
+
+    WatchedInputs(RosterClient client, FileDefinition file, Changes changes) {
+        this.client = client;
+        this.file = file;
+        this.changes = changes;
+    }
+
+    /**
+     * Runs the template, and returns the content.
+     *
+     * @param withLastGood whether what an earlier run of the client left on disk will do; a file that is there may be newer
+     */
+    String render(boolean withLastGood) throws RenderFailure, InterruptedException {
+        lastGoodWillDo = withLastGood;
+        servicesRead.clear();
+        configsRead.clear();
+        keysRead.clear();
+        untold.clear();
+        kept.clear();
+        boolean refused = isStreamRefused();
+        if (refused) {
+            dropForbidden(services, this::askForService);
+            dropForbidden(configs, this::askForItem);
+        }
+        String content;
+        try {
+            content = file.template().render(this, file.timeout());
+        } catch (RenderFailure e) {
+            requireTold();
+            // Its services are still in the file that stays, and their drains have to wait for it.
+            dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
+            dropUnread(configs, configsRead.keySet(), Watched::close);
+            throw e;
+        }
+        requireTold();
+        if (refused) {
+            throw new RenderFailure(Outcome.WAITING,
+                    "the server refuses the stream of changes, though not for a name of this file");
+        }
+        dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
+        dropUnread(configs, configsRead.keySet(), Watched::close);
+        dropUnread(services, servicesRead.keySet(), Watched::close);
+        lastCallable.keySet().retainAll(services.keySet());
+        return content;
+    }
+
+    /** Tells whether the file depends on a stream that the server refuses, of which the client tells no listener. */
+    boolean isStreamRefused() {
+        return !(services.isEmpty() && configs.isEmpty())
+                && client.watch().status().failure() instanceof RosterRejectedException;
+    }
+
+    /** Frees the stream of names that were followed while no server could be asked, or whose right was taken away since. */
+    private static <T> void dropForbidden(Map<Name, Watched<T>> followed, Consumer<Name> asking) {
+        for (Name name : List.copyOf(followed.keySet())) {
+            try {
+                asking.accept(name);
+            } catch (RosterRejectedException _) {
+                Objects.requireNonNull(followed.remove(name)).close();
+            } catch (RosterException _) {
+                // The server has gone meanwhile: the next run asks again.
+                return;
+            }
+        }
+    }
+
+    private void askForService(Name name) {
+        var _ = in(name).registry().find(name.name());
+    }
+
+    private void askForItem(Name name) {
+        var _ = in(name).configs().find(name.name());
+    }
+
+    /** Returns the services that the last run has rendered with instances that they had before. */
+    Set<String> kept() {
+        return new TreeSet<>(kept);
+    }
+
+    private void requireTold() throws RenderFailure {
+        if (!untold.isEmpty()) {
+            RosterException failure = client.watch().status().failure();
+            throw new RenderFailure(Outcome.WAITING, "no server has told the " + String.join(", the ", untold) + " yet"
+                    + (failure == null ? "" : ": " + failure.getMessage()));
+        }
+    }
+
+    private static <T> void dropUnread(Map<Name, T> followed, Set<Name> read, Consumer<T> closing) {
+        for (Name name : new HashSet<>(followed.keySet())) {
+            if (!read.contains(name)) {
+                closing.accept(Objects.requireNonNull(followed.remove(name)));
+            }
+        }
+    }
+
+    @Override
+    public List<Instance> callable(@Nullable String namespace, String service) throws TemplateError {
+        Name name = name("service", namespace, service);
+        Optional<ServiceInstances> state = service(name);
+        List<Instance> callable = state.map(WatchedInputs::callable).orElse(List.of());
+        if (!callable.isEmpty()) {
+            lastCallable.put(name, callable);
+        } else if (state.isPresent() && file.keepWhenEmpty()) {
+            List<Instance> last = lastCallable.get(name);
+            if (last == null) {
+                throw new TemplateError("the " + name + " has no instance to call. To have the file written all"
+                        + " the same, say 'when-empty: render' in its definition");
+            }
+            kept.add(service);
+            return last;
+        }
+        return callable;
+    }
+
+    /** Chooses as the load-balancing table of the server does. */
+    static List<Instance> callable(ServiceInstances service) {
+        List<Instance> serving = byId(service).stream().filter(instance -> instance.status().isHealthy()
+                || (service.protection().active() && instance.status() == InstanceStatus.DOWN)).toList();
+        List<Instance> weighted = serving.stream().filter(instance -> instance.weight() > 0).toList();
+        return weighted.isEmpty() ? serving : weighted;
+    }
+
+    private static List<Instance> byId(ServiceInstances service) {
+        return service.instances().stream().sorted(Comparator.comparing(Instance::id)).toList();
+    }
+
+    @Override
+    public List<Instance> instances(@Nullable String namespace, String service) throws TemplateError {
+        return service(name("service", namespace, service)).map(WatchedInputs::byId).orElse(List.of());
+    }
+
+    private Optional<ServiceInstances> service(Name name) throws TemplateError {
+        RosterClient there = in(name);
+        return read(name, services, servicesRead, () -> askForService(name),
+                () -> there.watch().service(name.name(), _ -> changes.serviceChanged()));
+    }
+
+    @Override
+    public Optional<ConfigItem> config(@Nullable String namespace, String item) throws TemplateError {
+        Name name = name("item", namespace, item);
+        RosterClient there = in(name);
+        return read(name, configs, configsRead, () -> askForItem(name),
+                () -> there.watch().config(item, _ -> changes.changed())).map(ConfigState::item);
+    }
+
+    private <T> Optional<T> read(Name name, Map<Name, Watched<T>> followed, Map<Name, Optional<T>> read,
+            Runnable asking, Supplier<Watched<T>> following) throws TemplateError {
+        Watched<T> watched = followed.get(name);
+        if (watched == null) {
+            try {
+                requireAllowed(name, asking);
+                watched = following.get();
+            } catch (IllegalArgumentException e) {
+                throw new TemplateError("no " + name.kind() + " or namespace can have the name that is given");
+            } catch (IllegalStateException e) {
+                throw new TemplateError(String.valueOf(e.getMessage()));
+            }
+            followed.put(name, watched);
+            // Listeners are not called when the server confirms what the disk had.
+            var _ = watched.fromServer().thenRun(changes::changed);
+        }
+        Optional<T> state = read.get(name);
+        if (state == null) {
+            state = lastGoodWillDo || watched.origin() == Watched.Origin.SERVER ? watched.current() : Optional.empty();
+            read.put(name, state);
+        }
+        if (state.isEmpty()) {
+            untold.add(name.toString());
+        }
+        return state;
+    }
+
+    /** One name that the caller may not read would have the server refuse the stream, which all files share. */
+    private void requireAllowed(Name name, Runnable asking) throws TemplateError {
+        RosterException failure = client.watch().status().failure();
+        if (failure != null && !(failure instanceof RosterRejectedException)) {
+            return;
+        }
+        try {
+            asking.run();
+        } catch (RosterRejectedException e) {
+            throw new TemplateError("the server refuses the " + name + ": " + e.getMessage());
+        } catch (RosterException _) {
+            // No server is there to ask. The stream waits for one, and its status says why.
+        }
+    }
+
+    @Override
+    public Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateError {
+        Name name = name("key", namespace, key);
+        return keys(name, () -> new FollowedKeys(listener -> in(name).keys().watch(key, null, listener),
+                changes::changed)).stream().findFirst();
+    }
+
+    @Override
+    public List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateError {
+        Name name = name("keys below", namespace, prefix);
+        return keys(name, () -> new FollowedKeys(listener -> in(name).keys().watchAll(prefix, null, listener),
+                changes::changed));
+    }
+
+    private List<KeyEntry> keys(Name name, Supplier<FollowedKeys> following) throws TemplateError {
+        List<KeyEntry> read = keysRead.get(name);
+        if (read != null) {
+            return read;
+        }
+        if (keysRead.size() == MAX_KEY_WATCHES) {
+            throw new TemplateError("a template reads at most " + MAX_KEY_WATCHES
+                    + " keys and prefixes. Read keys that begin alike at once, by keys(…)");
+        }
+        keysRead.put(name, List.of());
+        if (keys.size() >= 2 * MAX_KEY_WATCHES) {
+            dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
+        }
+        Optional<List<KeyEntry>> told = keys.computeIfAbsent(name, _ -> following.get()).current();
+        told.ifPresentOrElse(entries -> keysRead.put(name, entries), () -> untold.add(name.toString()));
+        return told.orElse(List.of());
+    }
+
+    private Name name(String kind, @Nullable String namespace, String name) {
+        return new Name(kind, Objects.requireNonNullElse(namespace, client.namespace()), name);
+    }
+
+    private RosterClient in(Name name) {
+        return client.inNamespace(name.namespace()).retryingFor(Duration.ZERO);
+    }
+
+    @Override
+    public void close() {
+        dropUnread(keys, Set.of(), FollowedKeys::close);
+        dropUnread(configs, Set.of(), Watched::close);
+        dropUnread(services, Set.of(), Watched::close);
+    }
+}

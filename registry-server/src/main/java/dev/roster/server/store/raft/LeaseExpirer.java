@@ -1,0 +1,261 @@
+package dev.roster.server.store.raft;
+
+import dev.roster.server.store.Command;
+import dev.roster.server.store.Command.ExpireLeases;
+import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.CommandResult.LeaseGranted;
+import dev.roster.server.store.CommandResult.LeasesRevoked;
+import dev.roster.server.store.CommandResult.Restored;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.StoreException.OutcomeUnknownException;
+import dev.roster.server.store.state.StateMachine;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Judges leases while this member leads: notes keep-alives and proposes the end of leases whose time is over.
+ *
+ * <p>A member does not know at once that it leads no longer, and what it has proposed may reach the log through the leader
+ * after it, which has taken keep-alives meanwhile. So who leads first claims the judgement in the log, with its term
+ * ({@link ExpireLeases}), and begins when that is applied here: every earlier judgement is applied before, and what comes of one
+ * afterwards does nothing. A leader that sees the claim of a later one ceases to judge.
+ *
+ * <p>Thread-safe.
+ */
+final class LeaseExpirer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaseExpirer.class);
+
+    /** Leases ended by one command: a thousand instances of a crashed host go in one log entry. */
+    private static final int MAX_REVOKED_TOGETHER = 1024;
+
+    private final StateMachine replica;
+    private final Function<Command, CompletableFuture<CommandResult>> proposals;
+    private final LeaseDeadlines deadlines;
+    private final SelfPreservation holdBack;
+    private final LeaseGracePeriod silence;
+    private final LeaseMetrics metrics;
+
+    /** Ends of leases that may come yet: nobody knows whether they are in the log. */
+    private final Queue<ExpireLeases> unresolved = new ConcurrentLinkedQueue<>();
+
+    private final AtomicBoolean claiming = new AtomicBoolean();
+
+    /** In which this member leads, 0 if it does not. Written under the lock. */
+    private volatile long term;
+
+    /** Whether the claim for the term is applied, and none for a later one. Written under the lock. */
+    private volatile boolean judging;
+
+    LeaseExpirer(StateMachine replica, Function<Command, CompletableFuture<CommandResult>> proposals,
+            LeaseGracePeriod silence, LongSupplier nanoTime, HoldBackRules rules, MeterRegistry meters) {
+        this.replica = replica;
+        this.proposals = proposals;
+        this.deadlines = new LeaseDeadlines(nanoTime, replica::isPunctual);
+        this.holdBack = new SelfPreservation(rules, nanoTime);
+        this.silence = silence;
+        this.metrics = new LeaseMetrics(meters, this::state);
+        replica.addListener(this::onApplied);
+    }
+
+    /**
+     * Claims the judgement. Every lease gets a full period when it begins.
+     *
+     * @param newTerm in which this member leads
+     */
+    void lead(long newTerm) {
+        synchronized (this) {
+            stop();
+            term = newTerm;
+        }
+        claim();
+    }
+
+    /** Ceases to judge. */
+    synchronized void follow() {
+        stop();
+        term = 0;
+    }
+
+    private void stop() {
+        judging = false;
+        unresolved.clear();
+        silence.forgetQuestion();
+        holdBack.begin();
+        deadlines.end();
+    }
+
+    /** Tells whether this member judges leases, as far as its replica shows. */
+    boolean isLeading() {
+        return judging;
+    }
+
+    private void claim() {
+        long claimed = term;
+        if (claimed != 0 && claiming.compareAndSet(false, true)) {
+            var _ = proposals.apply(new ExpireLeases(claimed, List.of()))
+                    .whenComplete((result, error) -> claiming.set(false));
+        }
+    }
+
+    /** Gives leases a full period and returns those that this member does not know (yet, or any more). */
+    List<LeaseId> renew(Collection<LeaseId> ids) {
+        List<LeaseId> unknown = new ArrayList<>();
+        for (LeaseId id : ids) {
+            if (!deadlines.renew(id)) {
+                unknown.add(id);
+            }
+        }
+        return unknown;
+    }
+
+    /** Returns how long a lease has to live, 0 or more; empty if this member does not know it (yet, or any more). */
+    Optional<Duration> remaining(LeaseId id) {
+        return deadlines.remaining(id);
+    }
+
+    /** Returns how this member judges leases, as of the last look. */
+    ExpiryState state() {
+        return judging ? holdBack.state() : ExpiryState.NONE;
+    }
+
+    /** Ends what is held back, from the next look on. */
+    void release() {
+        holdBack.release();
+    }
+
+    /**
+     * Proposes the end of leases whose time is over, unless so many are that it is held back, or nobody could be heard. To be
+     * called a few times a second.
+     */
+    void tick() {
+        long judgedIn = term;
+        if (!judging || judgedIn == 0) {
+            claim();
+            return;
+        }
+        for (ExpireLeases again = unresolved.poll(); again != null; again = unresolved.poll()) {
+            end(new ExpireLeases(again.term(), again.ids().stream().filter(deadlines::isEnding).toList()));
+        }
+        if (silence.takeOtherServes()) {
+            deadlines.extendToHalfPeriod();
+        }
+        boolean wasSilent = silence.isOn();
+        if (wasSilent && !endSilence()) {
+            return;
+        }
+        LeaseDeadlines.Census census = deadlines.census();
+        boolean mayEnd = holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;
+        if (!mayEnd && census.punctualOverdue() == 0) {
+            silence.forgetQuestion();
+            return;
+        }
+        // A silence has just ended by the majority's response. If each response is slow, there is no other.
+        if ((!wasSilent && !silence.hasMajority()) || silence.isOn()) {
+            // Asked again: the process may have stood still since, which makes all leases overdue.
+            return;
+        }
+        if (mayEnd) {
+            ExpireLeases expired = new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, false));
+            holdBack.ended(expired.ids().size());
+            end(expired);
+        }
+        if (census.punctualOverdue() > 0) {
+            end(new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, true)));
+        }
+    }
+
+    /** Gives clients time to be heard again if the silence is over; returns whether it is. */
+    private boolean endSilence() {
+        LeaseGracePeriod.Gap gap = silence.end();
+        if (gap == null) {
+            return false;
+        }
+        if (gap.outage()) {
+            deadlines.restart();
+            holdBack.begin();
+        } else {
+            deadlines.extendAfterStall(gap.paused());
+        }
+        return true;
+    }
+
+    private void end(ExpireLeases expired) {
+        var _ = proposals.apply(expired).whenComplete((result, error) -> {
+            if (result instanceof LeasesRevoked revoked) {
+                metrics.recordExpired(revoked.ids().size());
+            } else if (error instanceof OutcomeUnknownException) {
+                // They may end at any moment: a keep-alive must not be told that it was in time.
+                unresolved.add(expired);
+            } else {
+                LOG.debug("{} expired leases could not be ended, trying again", expired.ids().size(), error);
+                deadlines.putBack(expired.ids());
+                holdBack.ended(-(int) expired.ids().stream().filter(id -> !replica.isPunctual(id)).count());
+            }
+        });
+    }
+
+    private synchronized void onApplied(@Nullable Command command, @Nullable CommandResult result) {
+        if (term == 0) {
+            return;
+        }
+        if (replica.judgingTerm() != term) {
+            judging = false;
+            return;
+        }
+        if (!judging || command == null || result instanceof Restored) {
+            deadlines.begin(replica.leases());
+            judging = true;
+        } else if (result instanceof LeaseGranted granted) {
+            deadlines.start(granted.id(), granted.ttl());
+        } else if (result instanceof LeasesRevoked revoked) {
+            deadlines.remove(revoked.ids());
+        }
+    }
+
+    /** What becomes of leases, for operators. All but the counter are 0 on a member that does not lead. */
+    static final class LeaseMetrics {
+
+        private final Counter expired;
+
+        /**
+         * Registers the metrics.
+         *
+         * @param state what to show; never null
+         */
+        LeaseMetrics(MeterRegistry registry, Supplier<ExpiryState> state) {
+            expired = Counter.builder("roster.lease.expired")
+                    .description("Leases that ended because nobody kept them alive")
+                    .register(registry);
+            Gauge.builder("roster.lease.live", state, now -> now.get().leases())
+                    .description("Leases that the leader watches, without those of keys").strongReference(true)
+                    .register(registry);
+            Gauge.builder("roster.lease.overdue", state, now -> now.get().overdue())
+                    .description("Leases whose time is over and that have not been ended")
+                    .strongReference(true).register(registry);
+            Gauge.builder("roster.lease.held.back", state, now -> now.get().heldBack() ? 1 : 0)
+                    .description("1 while the end of overdue leases is held back because they are so many")
+                    .strongReference(true).register(registry);
+        }
+
+        void recordExpired(int leases) {
+            expired.increment(leases);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.roster.server.subscriber;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the streams that follow services, over all members: one question to each member for a whole page of services. May be used
+ * by any thread; it waits for the members, two seconds at most.
+ */
+public final class SubscriberCounts {
+    private static final String SUBJECT = "followers";
+    private static final int VERSION = 1;
+
+    private final Subscribers own;
+    private final Peers peers;
+
+    /** Makes it, and begins to answer the other members. */
+    public SubscriberCounts(Subscribers own, Peers peers) {
+        this.own = own;
+        this.peers = peers;
+        peers.answer(SUBJECT, this::answer);
+    }
+
+    /**
+     * Counts who follows some services of a namespace.
+     *
+     * @param services a page of them
+     */
+    public Counts count(Caller caller, NamespaceName namespace, Collection<ServiceName> services) {
+        Map<ServiceName, Integer> counts = new TreeMap<>();
+        for (ServiceName service : services) {
+            ServiceKey key = new ServiceKey(namespace, service);
+            caller.require(Role.READER, key.place());
+            counts.put(service, own.count(key));
+        }
+        Set<String> unheard = new TreeSet<>();
+        Set<String> others = counts.isEmpty() ? Set.of() : peers.others();
+        if (others.isEmpty()) {
+            return new Counts(counts, unheard);
+        }
+        byte[] question = new ValueWriter(VERSION).text(namespace.value())
+                .texts(counts.keySet().stream().map(ServiceName::value).collect(Collectors.toCollection(TreeSet::new)))
+                .toBytes();
+        Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
+        others.forEach(member -> asked.put(member, peers.ask(member, SUBJECT, question)));
+        asked.forEach((member, answer) -> {
+            try {
+                ValueReader reader = new ValueReader(Outcome.await(answer), VERSION);
+                counts.replaceAll((_, count) -> count + Math.toIntExact(reader.number("count")));
+                reader.end();
+            } catch (StoreException | CorruptStateException e) {
+                unheard.add(member);
+            }
+        });
+        return new Counts(counts, unheard);
+    }
+
+    /** Answers with the numbers in the order of the names. */
+    private byte[] answer(byte[] question) {
+        ValueReader reader = new ValueReader(question, VERSION);
+        NamespaceName namespace = new NamespaceName(reader.text("namespace"));
+        ValueWriter writer = new ValueWriter(VERSION);
+        new TreeSet<>(reader.texts("services"))
+                .forEach(name -> writer.number(own.count(new ServiceKey(namespace, new ServiceName(name)))));
+        reader.end();
+        return writer.toBytes();
+    }
+
+    /**
+     * How many follow which service.
+     *
+     * @param streams how many streams, for each service that was asked for
+     * @param unheard members that did not answer: who follows services by them is not known
+     */
+    public record Counts(Map<ServiceName, Integer> streams, Set<String> unheard) {
+        public Counts {
+            streams = Map.copyOf(streams);
+            unheard = Set.copyOf(unheard);
+        }
+    }
+}
