@@ -7,7 +7,8 @@
 
     <groupId>dev.roster</groupId>
     <artifactId>roster-parent</artifactId>
-    <version>0.1.0</version>
+    <!-- Set in .mvn/maven.config, which also reaches the modules that have no parent. -->
+    <version>${revision}</version>
     <packaging>pom</packaging>
 
     <name>Roster</name>

@@ -1,6 +1,6 @@
 # The server's image. From the project's folder, after './mvnw -Dquick -pl registry-server -am package':
 #
-#   docker build -f docker/Dockerfile -t roster:0.1.0 .
+#   docker build -f docker/Dockerfile -t roster:0.2.0 .
 #
 # It stands on 'minimal': a Java run time made of JDK, and the libraries that this needs. BASE may instead be any image with a Java 25
 # run time on its PATH; docker/build-local-base makes one without a registry. No step needs a shell in it. docker/README.md says how to

@@ -39,7 +39,6 @@ nearest() {
     END { if (found) printf " (did you mean \047%s\047?)", found }'
 }
 
-# The version of the project: the first <version> in the parent pom is its own.
 project_version() {
-  sed -n 's:.*<version>\(.*\)</version>.*:\1:p' pom.xml | head -n 1
+  sed -n 's/^-Drevision=//p' .mvn/maven.config
 }

@@ -7,7 +7,7 @@
     <!-- Without Roster's parent, which applications do not have either. -->
     <groupId>dev.roster</groupId>
     <artifactId>apollo</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>Class path of apollo-client, which a test starts as a process</description>
 

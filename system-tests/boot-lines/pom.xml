@@ -7,7 +7,7 @@
     <!-- Without Roster's parent, which applications do not have either. -->
     <groupId>dev.roster</groupId>
     <artifactId>boot-lines</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>The class path of an application on each line of Spring Boot, for BootLinesIT</description>
 

@@ -7,7 +7,7 @@
     <!-- Without Roster's parent, which applications do not have either. -->
     <groupId>dev.roster</groupId>
     <artifactId>nacos</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>Class paths of the versions of nacos-client, which tests start as processes</description>
 

@@ -7,7 +7,7 @@
     <!-- Without Roster's parent, whose versions of Jetty and Netty it does not run with. -->
     <groupId>dev.roster</groupId>
     <artifactId>s3proxy</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>Class path of S3Proxy, a server of S3, which a test starts as a process</description>
 

@@ -7,7 +7,7 @@
     <!-- Without Roster's parent, which applications do not have either. -->
     <groupId>dev.roster</groupId>
     <artifactId>spring-cloud</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <description>Class paths of Spring Cloud's own servers and clients, which tests start as processes</description>
 

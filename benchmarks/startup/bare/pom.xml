@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.roster</groupId>
         <artifactId>startup</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>startup-bare</artifactId>

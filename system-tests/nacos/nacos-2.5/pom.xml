@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.roster</groupId>
         <artifactId>nacos</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>nacos-2.5</artifactId>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.roster</groupId>
         <artifactId>spring-cloud</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>config-server</artifactId>

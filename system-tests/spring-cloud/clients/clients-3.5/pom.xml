@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.roster</groupId>
         <artifactId>clients</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>clients-3.5</artifactId>

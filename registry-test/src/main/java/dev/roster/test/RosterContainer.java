@@ -20,7 +20,7 @@ import org.testcontainers.utility.DockerImageName;
  * <pre>{@code
  * @Container
  * @ServiceConnection
- * static final RosterContainer roster = new RosterContainer("roster:0.1.0");
+ * static final RosterContainer roster = new RosterContainer("roster:0.2.0");
  * }</pre>
  *
  * That tells the client's address too late for {@code spring.config.import}; see {@link #setSystemProperties}.

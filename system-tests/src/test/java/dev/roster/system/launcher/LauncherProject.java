@@ -28,6 +28,7 @@ final class LauncherProject implements AutoCloseable {
         this.folder = folder;
         copy("bin/roster");
         copy("pom.xml");
+        copy(".mvn/maven.config");
         copy("registry-server/jvm.options");
         for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages",
                 "distribution")) {

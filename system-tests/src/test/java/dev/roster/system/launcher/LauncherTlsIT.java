@@ -35,6 +35,7 @@ class LauncherTlsIT {
     void startMember() throws Exception {
         Files.createSymbolicLink(clone.resolve("bin"), PROJECT.resolve("bin"));
         Files.createSymbolicLink(clone.resolve("pom.xml"), PROJECT.resolve("pom.xml"));
+        Files.createSymbolicLink(clone.resolve(".mvn"), PROJECT.resolve(".mvn"));
         Files.createDirectory(clone.resolve("config-samples"));
         Files.createSymbolicLink(clone.resolve("config-samples/configuration"),
                 PROJECT.resolve("config-samples/configuration"));
