@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link BackupWriter} wrote, and refuses what is not whole. */
+/** Reads what {@link BackupWriter} wrote, and rejects an incomplete or corrupt backup. */
 public final class BackupReader {
 
-    /** So many bytes of a file say what it is: magic, version of the frame, length and checksum of a chunk, its version. */
+    /** Bytes that identify a file: magic, frame version, and the first chunk's length, checksum and version. */
     public static final int IDENTITY_BYTES = 3 * Integer.BYTES + 2;
 
-    /** What a file is by its first bytes. */
+    /** The file type, judged by the first bytes. */
     public enum Identity {
 
         /** A backup that this program may be able to read. */
@@ -37,16 +37,16 @@ public final class BackupReader {
     private long keyBytes;
     private long newest;
 
-    /** Told what is read, in its order. What it was told is worth nothing before the whole was read. */
+    /** Receives the records in order. They must not be trusted until the entire backup has been read. */
     public interface Sink {
 
         /** Called with each lease. */
         void lease(LeaseId id, Duration ttl);
 
-        /** Called with each key; its lease, if any, is one of those that were told. */
+        /** Called with each key; its lease, if any, has been reported before. */
         void key(KeyValue key);
 
-        /** Forgets all that it is told. */
+        /** Discards all records. */
         Sink NONE = new Sink() {
             @Override
             public void lease(LeaseId id, Duration ttl) {}
@@ -57,14 +57,11 @@ public final class BackupReader {
     }
 
     /**
-     * What a backup holds.
+     * Summary of a backup.
      *
-     * @param header what it says of itself
-     * @param dataVersion what its keys and values may be of: all members have to know it
-     * @param keys how many keys it has
-     * @param leases how many leases it has
-     * @param bytes about how much memory they take in a store
-     * @param seal its seal, which together with the revision tells it from others
+     * @param dataVersion the data version of its keys and values, which all members must support
+     * @param bytes estimated memory that keys and leases take in a store
+     * @param seal its checksum, which identifies it together with the revision
      */
     public record Contents(BackupHeader header, DataVersion dataVersion, long keys, long leases, long bytes,
             int seal) {}
@@ -76,7 +73,7 @@ public final class BackupReader {
     }
 
     /**
-     * Reads a backup to its end, and not beyond, for nothing but to see whether it is whole.
+     * Reads a backup to its end, and not beyond, only to verify it.
      *
      * @throws CorruptStateException if it is damaged, cut short, of a newer version or no backup
      */
@@ -87,7 +84,7 @@ public final class BackupReader {
     /**
      * Reads a backup to its end, and not beyond.
      *
-     * @param keys told every key with its value, in the order of keys; what it was told is worth nothing if this throws
+     * @param keys receives every key with its value, in key order; the keys must be discarded if this throws
      * @throws CorruptStateException if it is damaged, cut short, of a newer version or no backup
      */
     public static Contents read(DataInput input, Consumer<KeyValue> keys) throws IOException {
@@ -107,7 +104,7 @@ public final class BackupReader {
     }
 
     /**
-     * Tells what a file is.
+     * Identifies the type of a file.
      *
      * @param first its first {@value #IDENTITY_BYTES} bytes, fewer if it is shorter
      */
@@ -162,7 +159,7 @@ public final class BackupReader {
                 keyBytes + (long) leases.size() * Lease.MEMORY_BYTES, sealed);
     }
 
-    /** Reads the field that images and backups have it in. */
+    /** Reads the data version field of an image or a backup. */
     public static DataVersion readDataVersion(ValueReader reader) {
         int start = reader.offset();
         long number = reader.number("data version");
@@ -231,11 +228,11 @@ public final class BackupReader {
     }
 
     /**
-     * What a backup says of itself.
+     * The header of a backup.
      *
-     * @param origin whose state it is, for people: the members of the cluster
-     * @param revision the revision that it shows
-     * @param time when it was made, by the clock of the member that made it
+     * @param origin the members of the source cluster, for display
+     * @param revision the revision that was backed up
+     * @param time creation time, by the clock of the member that wrote it
      */
     public record BackupHeader(String origin, Revision revision, Instant time) {}
 }

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes the state at one revision: a header, the leases by id, the keys in their order, their numbers, and a seal, the
- * CRC-32C of all that. In chunks, so that no more than one is held in memory.
+ * Writes the state at one revision: a header, the leases by id, the keys in order, the count of both, and a seal (the
+ * CRC-32C of all that). Output is chunked, so that only one chunk is held in memory.
  */
 public final class BackupWriter {
 
     /** "RSTK": Roster state, backup. */
     static final int MAGIC = 0x5253544B;
 
-    /** Newest version of the records. Version 2 says the {@link DataVersion}, and is written where that is not the first. */
+    /** Newest record version. Version 2 adds the {@link DataVersion}, and is only written if that is not the first. */
     static final int FORMAT = 2;
 
     static final int BEGIN = 1;
@@ -28,7 +28,7 @@ public final class BackupWriter {
     static final int KEY = 3;
     static final int END = 4;
 
-    /** Keys that are read together: few enough to be nothing, many enough that the search for the first does not matter. */
+    /** Keys per read: needs little memory, yet amortizes the search for the first key. */
     private static final int READ_TOGETHER = 1000;
 
     private BackupWriter() {}
@@ -36,12 +36,12 @@ public final class BackupWriter {
     /**
      * Writes a backup.
      *
-     * @param header says the revision of the view
-     * @param dataVersion what the keys and values may be of, see {@link Store#dataVersion}
-     * @param leases as they were when the view was made or later: keys of others had ended by then, and are left out
-     * @param except begins the keys that are left out
+     * @param header contains the revision of the view
+     * @param dataVersion the data version of the keys and values, see {@link Store#dataVersion}
+     * @param leases as of the view or later; keys of other leases have expired since, and are skipped
+     * @param except prefix of the keys to skip
      * @return how many keys were written
-     * @throws RevisionCompactedException if it took so long that the revision is no longer kept; it is then worthless
+     * @throws RevisionCompactedException if the revision is compacted meanwhile; the output is then unusable
      */
     public static long write(DataOutput output, BackupHeader header, DataVersion dataVersion, ReadView view,
             Collection<Lease> leases, Key except) throws IOException {

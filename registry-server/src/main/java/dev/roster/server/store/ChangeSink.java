@@ -2,7 +2,7 @@ package dev.roster.server.store;
 
 import java.util.List;
 
-/** Told of changes that are read from the history. */
+/** Receives changes that are read from the history. */
 @FunctionalInterface
 public interface ChangeSink {
 

@@ -8,15 +8,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a series of records that {@link ChunkWriter} wrote. Whatever is not just what was written is refused with
- * {@link CorruptStateException}, which says at which byte.
+ * Reads the records that {@link ChunkWriter} wrote. Corruption raises a {@link CorruptStateException} with the byte
+ * offset.
  */
 public final class ChunkReader {
 
-    /** Longest chunk: one that is nearly full, and then the longest record that anybody writes. */
+    /** Maximum chunk size: a nearly full chunk plus the longest possible record. */
     static final int MAX_CHUNK_BYTES = 32 * 1024 * 1024;
 
-    /** So much is allocated at once for a chunk of unknown honesty. */
+    /** Initial allocation for a chunk, whose declared length is not trusted. */
     private static final int STEP_BYTES = 1024 * 1024;
 
     private final Source input;
@@ -31,7 +31,7 @@ public final class ChunkReader {
     public interface Source {
 
         /**
-         * Fills a stretch of an array.
+         * Fills a range of an array.
          *
          * @throws EOFException if there are not so many bytes
          */

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  */
 public final class ChunkWriter {
 
-    /** A chunk is closed when it has this many bytes: large enough that its frame does not matter. */
+    /** A chunk is closed when it has this many bytes: enough to amortize the frame overhead. */
     static final int CHUNK_BYTES = 64 * 1024;
 
     /** Version of the frame; the records have one of their own. */

@@ -7,35 +7,31 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A change that is proposed to the log: a value, finished before it is proposed. Everything ambiguous, such as an id, a
- * default or a relative revision, is resolved by then.
+ * An immutable change that is proposed to the log. Anything nondeterministic, such as an id, a default or a relative
+ * revision, is resolved before it is proposed.
  */
 public sealed interface Command
         permits Txn, Command.GrantLease, Command.RevokeLeases, Command.ExpireLeases, Command.Compact,
         Command.Restore, Command.CommitParts, Command.RaiseDataVersion {
     /**
-     * Carries out a transaction that is too large for one command, at one moment and at one revision. Its parts were put before,
-     * under keys that begin with a prefix: the value of each is a {@link TxnPart}, in key order. If the compares of all parts hold,
-     * the operations of all of them are done; if not, none is. The parts are gone afterwards either way.
+     * Commits a transaction that is too large for one command, atomically and at one revision. Its parts were staged
+     * under a key prefix: each value is a {@link TxnPart}, in key order. The operations of all parts run if all their
+     * compares hold; otherwise none does. The parts are deleted either way.
      *
-     * <p>It is refused, and changes nothing, when parts are missing, damaged, too many or too large together, and for all reasons
-     * for which a {@link Txn} is.
+     * <p>The command is rejected without effect if parts are missing, corrupt, too many or too large in total, and for
+     * any reason for which a {@link Txn} is.
      *
-     * @param parts begins the keys of the parts
-     * @param count how many parts there must be, 1 to {@value #MAX_PARTS}
+     * @param parts key prefix of the parts
+     * @param count the expected number of parts, 1 to {@value #MAX_PARTS}
      */
     record CommitParts(Key parts, int count) implements Command {
 
-        /** Most parts. */
         public static final int MAX_PARTS = 1024;
 
-        /**
-         * Most bytes of all parts together. It bounds what one command makes of history, which keeps the parts and what was
-         * written from them.
-         */
+        /** Maximum total size of the parts. Bounds the history of one command: the parts plus their writes. */
         public static final int MAX_BYTES = 48 * 1024 * 1024;
 
-        /** Most operations of all parts together, and most compares: about 0.1 s for which other commands wait. */
+        /** Maximum total of operations, and of compares: blocks other commands for about 0.1 s. */
         public static final int MAX_OPERATIONS = 65_536;
 
         public CommitParts {
@@ -46,20 +42,20 @@ public sealed interface Command
     }
 
     /**
-     * Forgets what was superseded at or before a revision. Reads and watches from before it are refused afterwards.
+     * Discards what was superseded at or before a revision. Reads and watches from before it are rejected afterwards.
      *
      * @param revision the oldest revision to keep; neither in the future nor compacted already
      */
     record Compact(Revision revision) implements Command {}
 
     /**
-     * Ends leases whose time is over, as {@link RevokeLeases} does, unless a leader of a later term has begun to judge leases. Keep-alives
-     * are not in the log, so that only the leader that takes them knows whose time is over: what an earlier one found out
-     * may reach the log long after that one was replaced, and must then do nothing.
+     * Revokes expired leases, as {@link RevokeLeases} does, unless a leader of a later term has taken over lease
+     * expiry. Keep-alives are not logged, so only the leader that receives them knows which leases have expired. A
+     * deposed leader's command may reach the log much later, and must then have no effect.
      *
-     * @param term of the leader that judges, 1 or more
-     * @param ids the leases, at most {@link RevokeLeases#MAX_LEASES}; none to begin to judge. Leases that do not exist are passed
-     *     over
+     * @param term of the proposing leader, 1 or more
+     * @param ids the leases, at most {@link RevokeLeases#MAX_LEASES}; empty to take over lease expiry. Unknown leases
+     *     are ignored
      */
     record ExpireLeases(long term, List<LeaseId> ids) implements Command {
         public ExpireLeases {
@@ -81,10 +77,10 @@ public sealed interface Command
      */
     record GrantLease(LeaseId id, Duration ttl) implements Command {
 
-        /** Shortest time to live: below it, one lost packet would end a lease. */
+        /** Minimum TTL: below it, one lost packet would expire a lease. */
         public static final Duration MIN_TTL = Duration.ofSeconds(1);
 
-        /** Longest time to live that members of every {@link DataVersion} take. */
+        /** Maximum TTL that members of every {@link DataVersion} accept. */
         public static final Duration MAX_TTL = Duration.ofDays(1);
 
         /** Longest time to live once {@link DataVersion#KEYS} is agreed on: etcd's 9,000,000,000 s, whose nanoseconds just fit a long. */
@@ -101,24 +97,24 @@ public sealed interface Command
     }
 
     /**
-     * Agrees on a newer {@link DataVersion}, for good: a lower one than the present changes nothing. It is answered as an empty
-     * transaction is. Proposed only when every member knows the version; a program that does not, and comes later, stops at this
-     * command instead of misreading what follows it.
+     * Raises the {@link DataVersion} irreversibly; a lower one has no effect. The result is that of an empty
+     * transaction. Proposed only when every member supports the version; an older program that is started later stops
+     * at this command instead of misreading the rest of the log.
      */
     record RaiseDataVersion(DataVersion version) implements Command {}
 
     /**
-     * Replaces the whole state by that of a backup, at one moment. The backup was put before, in parts, under keys that begin
-     * with a prefix: their values, one after another in key order, are what {@link BackupWriter} wrote. It is read and checked
-     * wholly before anything is replaced; if it is not whole it is refused and nothing has changed.
+     * Atomically replaces the entire state with a backup. The backup was staged in parts under a key prefix: their
+     * values, concatenated in key order, are the output of {@link BackupWriter}. It is fully verified first; a corrupt
+     * backup is rejected without effect.
      *
-     * <p>Keys keep versions and revisions of the backup. The store goes on at a revision greater than its own and the backup's,
-     * with no history: whoever follows it is told that what it has seen is compacted, and starts anew. Every lease of the backup
-     * gets a full period.
+     * <p>Keys keep the versions and revisions of the backup. The store continues without history, at a revision above
+     * both its own and the backup's: watchers are notified of a compaction and start over. Every lease of the backup
+     * gets a full TTL.
      *
-     * @param parts begins the keys of the parts, which are gone afterwards
-     * @param ontoEmpty whether it is refused when there are other keys, or leases
-     * @param mark a key that is written along with it, without a lease: so that all can see what was restored
+     * @param parts key prefix of the parts, which are deleted
+     * @param ontoEmpty whether to reject the command if there are other keys, or leases
+     * @param mark a key without a lease that is written with the restore, to record what was restored
      */
     record Restore(Key parts, boolean ontoEmpty, PutKey mark) implements Command {
         public Restore {
@@ -128,14 +124,10 @@ public sealed interface Command
         }
     }
 
-    /**
-     * Ends leases and deletes the keys attached to them, at one revision. Leases that do not exist are passed over.
-     *
-     * @param ids the leases
-     */
+    /** Revokes leases and deletes their keys, at one revision. Unknown leases are ignored. */
     record RevokeLeases(List<LeaseId> ids) implements Command {
 
-        /** Most leases in one command: it must not hold up those behind it for long. */
+        /** Maximum number of leases in one command, so that it does not delay later commands for long. */
         public static final int MAX_LEASES = 1024;
 
         public RevokeLeases {

@@ -8,7 +8,7 @@ import dev.roster.server.store.Command.RevokeLeases;
 import java.time.Duration;
 import java.util.List;
 
-/** What a command brought about, told to the proposer once it is durable on a majority and applied here. */
+/** The result of a command, returned to the proposer once it is durable on a majority and applied locally. */
 public sealed interface CommandResult {
 
     /** Returns the revision of the store after the command. */

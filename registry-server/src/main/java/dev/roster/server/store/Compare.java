@@ -4,13 +4,13 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on every key of a range, which may be a single key. A range without keys is compared as one key with version,
- * revisions and lease 0, and no comparison with a value holds for it (as in etcd v3, {@code applyCompare}): so version 0
- * says of a range that nothing is there.
+ * A condition on every key of a range, which may be a single key. A range without keys is compared as one key with
+ * version, revisions and lease 0, and no comparison with a value holds for it (as in etcd v3, {@code applyCompare}): so
+ * version 0 asserts that a range is empty.
  *
  * @param range the keys
  * @param field what is compared
- * @param relation how
+ * @param relation the comparison operator
  * @param number the operand, for every field but {@code VALUE}
  * @param value the operand for {@code VALUE}, otherwise null
  */

@@ -1,10 +1,10 @@
 package dev.roster.server.store;
 
-/** Bytes that should be commands, results or state are damaged, or of a version that this program does not know. */
+/** Encoded commands, results or state are corrupt, or of a version that this program does not support. */
 public final class CorruptStateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Says what is wrong and where, as an offset in bytes when it is known. */
+    /** Takes a message that describes the corruption, with the byte offset if known. */
     public CorruptStateException(String message) {
         super(message);
     }

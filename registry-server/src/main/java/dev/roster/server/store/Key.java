@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Key implements Comparable<Key> {
 
-    /** Longest key, in bytes: long enough for names of every protocol, short enough to list by the thousand. */
+    /** Maximum key length in bytes: fits the names of every protocol, yet keeps large listings small. */
     public static final int MAX_BYTES = 4 * 1024;
 
     private final byte[] bytes;

@@ -5,38 +5,31 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
 import java.util.Comparator;
 
 /**
- * Which keys of a range are wanted, how many, in which order and how much of each: what the {@code Range} of etcd v3 can
- * ask. A query looks at every key of its range, for it counts them; whoever pages through a range in key order and needs no
- * count reads more cheaply with {@link ReadView#read}.
+ * A range query with filters, order, limit and projection, like etcd v3's {@code Range}. A query scans its entire range
+ * in order to count the keys; {@link ReadView#read} is cheaper for paging in key order without a count.
  *
- * <p>Bounds choose among the keys of the range, then the order is made, then the limit cuts.
+ * <p>Bounds are applied first, then the order, then the limit.
  *
- * @param range the range
- * @param limit most keys wanted, 1 or more
- * @param order in which order; keys that are equal by it are in key order
- * @param detail how much of each key
- * @param modified at which revisions a wanted key was last written
- * @param created at which revisions a wanted key came into being
+ * @param limit maximum number of keys, 1 or more
+ * @param order the sort order; ties are in key order
+ * @param detail what to return of each key
+ * @param modified filter on the revision of the last write
+ * @param created filter on the revision of creation
  */
 public record KeyQuery(KeyRange range, int limit, Order order, Detail detail, Bounds modified, Bounds created) {
 
-    /** What an order looks at. */
+    /** The field to sort by. */
     public enum Field {
         KEY, VERSION, CREATED, MODIFIED, VALUE
     }
 
-    /**
-     * An order of keys.
-     *
-     * @param field what it looks at
-     * @param descending whether the greatest comes first
-     */
+    /** A sort order. */
     public record Order(Field field, boolean descending) {
 
         /** The order of the keys themselves. */
         public static final Order BY_KEY = new Order(Field.KEY, false);
 
-        /** Returns what compares keys by the field alone. */
+        /** Returns a comparator on the field alone. */
         public Comparator<KeyValue> comparator() {
             Comparator<KeyValue> ascending = switch (field) {
                 case KEY -> Comparator.comparing(KeyValue::key);
@@ -49,7 +42,7 @@ public record KeyQuery(KeyRange range, int limit, Order order, Detail detail, Bo
         }
     }
 
-    /** How much of a key is wanted. */
+    /** What to return of each key. */
     public enum Detail {
 
         /** All of it. */
@@ -96,37 +89,37 @@ public record KeyQuery(KeyRange range, int limit, Order order, Detail detail, Bo
         return new KeyQuery(range, Integer.MAX_VALUE, Order.BY_KEY, Detail.WHOLE, Bounds.ANY, Bounds.ANY);
     }
 
-    /** Returns the same with a limit. */
+    /** Returns a copy with a limit. */
     public KeyQuery limit(int most) {
         return new KeyQuery(range, most, order, detail, modified, created);
     }
 
-    /** Returns the same in an order, the least first. */
+    /** Returns a copy that sorts in ascending order. */
     public KeyQuery ascending(Field field) {
         return new KeyQuery(range, limit, new Order(field, false), detail, modified, created);
     }
 
-    /** Returns the same in an order, the greatest first. */
+    /** Returns a copy that sorts in descending order. */
     public KeyQuery descending(Field field) {
         return new KeyQuery(range, limit, new Order(field, true), detail, modified, created);
     }
 
-    /** Returns the same with more or less of each key. */
+    /** Returns a copy with another level of detail. */
     public KeyQuery detail(Detail wanted) {
         return new KeyQuery(range, limit, order, wanted, modified, created);
     }
 
-    /** Returns the same for keys that were last written from one revision to another, both inclusive. */
+    /** Returns a copy that filters on the revision of the last write; both bounds are inclusive. */
     public KeyQuery modified(long least, long most) {
         return new KeyQuery(range, limit, order, detail, new Bounds(least, most), created);
     }
 
-    /** Returns the same for keys that came into being from one revision to another, both inclusive. */
+    /** Returns a copy that filters on the revision of creation; both bounds are inclusive. */
     public KeyQuery created(long least, long most) {
         return new KeyQuery(range, limit, order, detail, modified, new Bounds(least, most));
     }
 
-    /** Returns the same of another range. */
+    /** Returns a copy for another range. */
     public KeyQuery in(KeyRange other) {
         return new KeyQuery(other, limit, order, detail, modified, created);
     }

@@ -5,14 +5,14 @@ package dev.roster.server.store;
  *
  * @param key the key
  * @param value the value
- * @param created revision at which the key last came into being
+ * @param created revision at which the key was last created
  * @param modified revision of the last write to it
  * @param version number of writes since {@code created}; 1 for a new key
  * @param lease the lease it is attached to, or {@link LeaseId#NONE}
  */
 public record KeyValue(Key key, Value value, Revision created, Revision modified, long version, LeaseId lease) {
 
-    /** What it takes in memory beside key and value (measured: docs/internals/store.md). In an image it is less. */
+    /** Memory overhead beyond key and value (measured: docs/internals/store.md). An image needs less. */
     private static final int OWN_BYTES = 300;
 
     /** Returns about how many bytes it takes in memory. */

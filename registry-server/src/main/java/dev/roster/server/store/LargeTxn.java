@@ -15,31 +15,31 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Proposes transactions of any size up to that of {@link CommitParts}, for callers that may wait. One that fits a command is
- * proposed as it is. Of a larger one the parts are put first, attached to a lease, so that they go by themselves if whoever puts
- * them dies; then one small command carries them out.
+ * Proposes transactions of any size up to that of {@link CommitParts}, for callers that may block. One that fits a
+ * single command is proposed as it is. A larger one is staged in parts, attached to a lease so that they expire if the
+ * proposer dies; one small command then commits them.
  *
- * <p>May be used by any thread.
+ * <p>Thread-safe.
  */
 public final class LargeTxn {
 
-    /** How long parts are kept at most. Putting them takes seconds. */
+    /** TTL of staged parts. Staging takes seconds. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
     /** Bytes of one part, unless a single value is larger: a log entry of the usual size. */
     private static final int PART_BYTES = 256 * 1024;
 
-    /** A transaction of less is proposed as it is: a command may have 2.3 million bytes. */
+    /** Transactions up to this size are not split: a command may have 2.3 million bytes. */
     private static final int WHOLE_BYTES = 1800 * 1024;
 
-    /** What an operation or a compare takes beside keys and values, at most. */
+    /** Maximum size of an operation or a compare, excluding keys and values. */
     private static final int OVERHEAD_BYTES = 32;
 
     private final Store store;
     private final LongSupplier random;
     private final String area;
 
-    /** Told how far the putting of parts has come. */
+    /** Receives the progress of staging. */
     @FunctionalInterface
     public interface Listener {
         /**
@@ -54,8 +54,8 @@ public final class LargeTxn {
     /**
      * Proposes to a store.
      *
-     * @param random names leases, as in {@link Store#grant(Duration, LongSupplier)}
-     * @param area begins the keys of parts; nobody else's keys begin with it
+     * @param random generates lease ids, as in {@link Store#grant(Duration, LongSupplier)}
+     * @param area key prefix reserved for staged parts
      */
     public LargeTxn(Store store, LongSupplier random, String area) {
         this.store = store;
@@ -67,8 +67,8 @@ public final class LargeTxn {
      * Commits a transaction that does nothing when its compares do not hold.
      *
      * @param compares each of one key with a number
-     * @param operations puts without leases, and deletions of ranges that end
-     * @param listener told of parts, if there are any
+     * @param operations puts without leases, and deletions of bounded ranges
+     * @param listener notified of parts, if there are any
      * @return whether the compares held, and the revision; no results of operations
      * @throws InvalidCommandException if it is larger than {@link CommitParts} takes
      * @throws StoreException for the reasons of any write
@@ -97,7 +97,7 @@ public final class LargeTxn {
         try {
             Outcome.await(store.revoke(new RevokeLeases(List.of(lease))));
         } catch (StoreException e) {
-            // It ends by itself, with what is left of the parts; the failure that led here is the one to tell.
+            // The lease expires anyway, with any remaining parts. Do not mask the original failure.
         }
     }
 

@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A lease as the state machine holds it. Deadlines are not part of the state: only the leader judges them.
+ * A lease as the state machine holds it. Deadlines are not part of the state: only the leader tracks them.
  *
  * @param id its id
  * @param ttl how long it lives without a keep-alive
  */
 public record Lease(LeaseId id, Duration ttl) {
 
-    /** What it takes in memory with its list of one key (measured: docs/internals/store.md). In an image it is less. */
+    /** Memory of a lease with one attached key (measured: docs/internals/store.md). An image needs less. */
     public static final int MEMORY_BYTES = 176;
 
     /**
-     * A lease that has held a key with this prefix is punctual: it ends on time, however many others do. Clients let their own keys lapse
-     * on purpose, so that says nothing about the network.
+     * A lease that has held a key with this prefix is punctual: it expires on time, exempt from self-preservation.
+     * Clients let their own keys expire on purpose, so that does not indicate a network failure.
      */
     public static final Key PUNCTUAL_PREFIX = Key.of("kv/");
 
@@ -24,7 +24,7 @@ public record Lease(LeaseId id, Duration ttl) {
      * A lease and how long it has to live.
      *
      * @param lease the lease
-     * @param remaining until it ends if nobody keeps it alive, 0 or more; by the leader's clock, as of about now
+     * @param remaining until it expires without a keep-alive, 0 or more; by the leader's clock, as of about now
      * @param keys the keys that are attached to it, in key order; as of about now, not of one revision
      */
     public record LeaseStatus(Lease lease, Duration remaining, List<Key> keys) {

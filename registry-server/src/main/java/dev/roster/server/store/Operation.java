@@ -12,35 +12,37 @@ public sealed interface Operation permits Operation.PutKey, Operation.UpdateKey,
      *
      * @param key the key
      * @param value its new value
-     * @param lease deletes the key when it ends; it must exist when the command is applied; {@link LeaseId#NONE} detaches
-     * @param withPrevious whether the result tells what was there before
+     * @param lease deletes the key when it ends; it must exist when the command is applied; {@link LeaseId#NONE}
+     *     detaches
+     * @param withPrevious whether the result includes the previous value
      */
     record PutKey(Key key, Value value, LeaseId lease, boolean withPrevious) implements Operation {
 
-        /** Writes a key and tells what was there before. */
+        /** Writes a key and returns the previous value. */
         public PutKey(Key key, Value value, LeaseId lease) {
             this(key, value, lease, true);
         }
 
-        /** Writes a key that lives until it is deleted, and tells what was there before. */
+        /** Writes a key without a lease and returns the previous value. */
         public PutKey(Key key, Value value) {
             this(key, value, LeaseId.NONE);
         }
 
-        /** Returns the same without the key before in its result: cheaper where values are large. */
+        /** Returns a copy whose result omits the previous value: cheaper for large values. */
         public PutKey withoutPrevious() {
             return new PutKey(key, value, lease, false);
         }
     }
 
     /**
-     * Writes a key that exists and keeps its value, its lease, or both; a key that does not exist before the transaction is
-     * refused with {@link KeyNotFoundException}. It is a write like any other: revision and version count on.
+     * Writes a key that exists and keeps its value, its lease, or both; a key that does not exist before the
+     * transaction is rejected with {@link KeyNotFoundException}. It is a write like any other: revision and version
+     * advance.
      *
      * @param key the key
      * @param value its new value; null keeps the one that it has
      * @param lease its new lease, as in {@link PutKey}; null keeps the one that it has
-     * @param withPrevious whether the result tells what was there before
+     * @param withPrevious whether the result includes the previous value
      */
     record UpdateKey(Key key, @Nullable Value value, @Nullable LeaseId lease, boolean withPrevious)
             implements
@@ -56,7 +58,7 @@ public sealed interface Operation permits Operation.PutKey, Operation.UpdateKey,
             return new UpdateKey(key, null, lease, true);
         }
 
-        /** Returns the same without the key before in its result. */
+        /** Returns a copy whose result omits the previous value. */
         public UpdateKey withoutPrevious() {
             return new UpdateKey(key, value, lease, false);
         }
@@ -66,11 +68,11 @@ public sealed interface Operation permits Operation.PutKey, Operation.UpdateKey,
      * Deletes all keys of a range.
      *
      * @param range the range
-     * @param withPrevious whether the result tells the keys that were deleted, and not their number alone
+     * @param withPrevious whether the result includes the deleted keys, not only their count
      */
     record DeleteKeys(KeyRange range, boolean withPrevious) implements Operation {
 
-        /** Deletes a range and tells the keys that were in it. */
+        /** Deletes a range and returns the keys that were in it. */
         public DeleteKeys(KeyRange range) {
             this(range, true);
         }
@@ -80,7 +82,7 @@ public sealed interface Operation permits Operation.PutKey, Operation.UpdateKey,
             this(KeyRange.of(key));
         }
 
-        /** Returns the same with nothing but a number in its result: cheaper where ranges are long. */
+        /** Returns a copy whose result is only a count: cheaper for large ranges. */
         public DeleteKeys withoutPrevious() {
             return new DeleteKeys(range, false);
         }
@@ -105,11 +107,10 @@ public sealed interface Operation permits Operation.PutKey, Operation.UpdateKey,
     }
 
     /**
-     * Carries a query out within a transaction.
+     * Runs a query within a transaction.
      *
-     * @param query what is wanted
-     * @param at the revision to look at, refused if it is in the future of the transaction or no longer kept; null is this point
-     *     of the transaction
+     * @param at the revision to read, rejected if it is in the future or compacted; null reads at this point of the
+     *     transaction
      */
     record QueryKeys(KeyQuery query, @Nullable Revision at) implements Operation {
 

@@ -28,7 +28,7 @@ public sealed interface OperationResult permits OperationResult.KeyPut, Operatio
             previous = List.copyOf(previous);
         }
 
-        /** Tells the keys that were deleted. */
+        /** Creates a result that lists the deleted keys. */
         public KeysDeleted(List<KeyValue> previous) {
             this(previous, previous.size());
         }

@@ -4,42 +4,43 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Changes that are decided by what was read, and made only if that is still so (optimistic locking): a transaction compares it.
- * When somebody else was first, it is decided anew by what is there now.
+ * Retry loops for optimistic locking: read, decide, and commit a transaction that compares what was read. After a
+ * conflict, the decision is repeated on the current state.
  *
- * <p>A few callers have a loop of their own with the same limit, since they need no new view: a transaction that fails can tell what is there.
+ * <p>A few callers have their own loop with the same limit, since they need no new view: a failed transaction can
+ * return the current state.
  */
 public final class OptimisticChange {
 
-    /** Most attempts; each one fails only because somebody else's change succeeded. */
+    /** Maximum number of attempts; each one fails only because a concurrent change succeeded. */
     public static final int MAX_ATTEMPTS = 16;
 
     private OptimisticChange() {}
 
-    /** One attempt by what this member's replica shows, which may be behind, or by what is there now. */
+    /** One attempt, based on the local replica (possibly stale) or on a linearizable view. */
     @FunctionalInterface
     public interface Attempt<T> {
 
         /**
-         * Makes the attempt.
+         * Runs the attempt.
          *
-         * @param isPresent whether the view shows what is there now: only by such a one may something be refused
-         * @return what came of it; empty if somebody else was first, or if a view of the present is needed
+         * @param isPresent whether the view is linearizable; only then may a request be rejected
+         * @return the result; empty after a conflict, or if a linearizable view is needed
          */
         Optional<T> make(ReadView view, boolean isPresent);
     }
 
     /**
-     * Decides by what is there now.
+     * Runs attempts on linearizable views.
      *
-     * @param attempt returns what came of it, empty if somebody else was first
-     * @return empty if others were first all the time
+     * @param attempt returns the result, or empty after a conflict
+     * @return empty if every attempt conflicted
      */
     public static <T> Optional<T> byThePresent(Store store, Function<ReadView, Optional<T>> attempt) {
         return byThePresent(store, MAX_ATTEMPTS, attempt);
     }
 
-    /** Decides by what is there now, where so many compete that it may take more attempts than elsewhere. */
+    /** Runs attempts on linearizable views, with a custom limit for highly contended keys. */
     public static <T> Optional<T> byThePresent(Store store, int attempts, Function<ReadView, Optional<T>> attempt) {
         Optional<T> done = Optional.empty();
         for (int i = 0; i < attempts && done.isEmpty(); i++) {
@@ -48,7 +49,7 @@ public final class OptimisticChange {
         return done;
     }
 
-    /** Decides by this member's replica first, which costs no message, and by what is there now if that does not do. */
+    /** Tries the local replica first, which needs no round trip, then falls back to linearizable views. */
     public static <T> Optional<T> byTheReplica(Store store, Attempt<T> attempt) {
         Optional<T> done = attempt.make(store.view(), false);
         return done.isPresent() ? done : byThePresent(store, view -> attempt.make(view, true));

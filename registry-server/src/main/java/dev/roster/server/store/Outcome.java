@@ -5,7 +5,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Waits for what a {@link Store} promised: the one place where a caller that may block does so. */
+/** Awaits the futures of a {@link Store}: the one place where callers block on them. */
 public final class Outcome {
 
     private Outcome() {}

@@ -1,14 +1,14 @@
 package dev.roster.server.store;
 
 /**
- * A thread that is one of few, and lets others work while it waits for the store. {@link Outcome} tells it. Both methods are called
- * by the thread itself.
+ * A thread of a small pool that lets other threads run while it waits for the store. {@link Outcome} calls both
+ * methods, on the thread itself.
  */
 public interface PausingThread {
 
     /** The thread is about to wait. */
     void pause();
 
-    /** The thread is about to go on; returns when it may. */
+    /** The thread is about to resume; blocks until it may. */
     void resume();
 }

@@ -31,8 +31,8 @@ public interface ReadView {
     KeysFound query(KeyQuery query);
 
     /**
-     * Reads what a query would have found in the midst of the transaction that made this revision. Since a transaction writes a key
-     * once, each is either as it is now or as it was one revision before.
+     * Reads what a query would have found partway through the transaction that made this revision. Since a transaction
+     * writes a key once, each is either as it is now or as it was one revision before.
      *
      * @param written what the transaction had put or deleted by then
      */
@@ -41,19 +41,22 @@ public interface ReadView {
     /** Tells whether all of these conditions hold. */
     boolean holds(List<Compare> compares);
 
-    /** Shows the keys of a range in key order, for as long as the visitor returns true. If it throws, keys may have been missed. */
+    /**
+     * Visits the keys of a range in key order, for as long as the visitor returns true. If it throws, keys may have
+     * been missed.
+     */
     void scan(KeyRange range, Predicate<KeyValue> visitor);
 
-    /** Returns how many keys a read of a range has to pass, deleted ones in the history included; it stops counting at a number. */
+    /** Counts the keys that a read of a range must scan, including deleted ones in the history, up to a limit. */
     int span(KeyRange range, int most);
 
-    /** Tells the changes of a range after an earlier revision and up to this one, the oldest first. */
+    /** Reports the changes of a range after an earlier revision and up to this one, the oldest first. */
     void changes(KeyRange range, Revision after, ChangeSink sink);
 
     /**
-     * Tells the changes of a key up to this revision as far as they are kept, the newest first.
+     * Reports the retained changes of a key up to this revision, newest first.
      *
-     * @return the oldest revision that is kept. The write that the key showed then is told as well, without what was before it
+     * @return the oldest retained revision. The write that was current then is reported too, without its previous value
      */
     Revision history(Key key, ChangeSink sink);
 
@@ -61,11 +64,10 @@ public interface ReadView {
     long count(KeyRange range);
 
     /**
-     * Tells whether all keys of a range are as they were at an earlier revision. It looks at the changes since, and not at the
-     * keys.
+     * Returns whether a range is unchanged since an earlier revision. Scans the changes, not the keys.
      *
-     * @param since not after the revision that is shown
-     * @return false also when that cannot be told, because it was too many changes ago
+     * @param since not after the revision of this view
+     * @return false also if there are too many changes since then to determine it
      */
     boolean isUnchanged(KeyRange range, Revision since);
 }

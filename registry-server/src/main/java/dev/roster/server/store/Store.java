@@ -26,10 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * What features see of the replicated store. All methods may be called by any thread and none blocks.
+ * The replicated store, as features use it. All methods are thread-safe and non-blocking.
  *
- * <p>A future that fails does so with a {@link StoreException}. {@link OutcomeUnknownException} means that the command
- * may or may not have been carried out; every other failure means that it has not been.
+ * <p>Futures fail with a {@link StoreException}. {@link OutcomeUnknownException} means that the command may or may not
+ * have been applied; every other failure means that it was not.
  */
 public interface Store {
 
@@ -37,9 +37,9 @@ public interface Store {
     CompletableFuture<TxnResult> commit(Txn txn);
 
     /**
-     * Proposes a transaction whose parts were put before. {@link LargeTxn} does both.
+     * Proposes a transaction whose parts are already staged. {@link LargeTxn} does both steps.
      *
-     * @return its result, which tells no results of operations
+     * @return its result, without the results of operations
      */
     CompletableFuture<TxnResult> commit(CommitParts command);
 
@@ -53,10 +53,10 @@ public interface Store {
     CompletableFuture<LeaseGranted> grantWithNext(GrantLease command);
 
     /**
-     * Proposes a lease whose id the store chooses: greater than 0, and again if it is in use.
+     * Proposes a lease with a random positive id, and retries if the id is in use.
      *
      * @param ttl as in {@link GrantLease}
-     * @param random gives the id; not to be guessed where a lease is to be kept from strangers
+     * @param random generates the id; must be unpredictable if other clients must not guess the lease
      */
     default CompletableFuture<LeaseGranted> grant(Duration ttl, LongSupplier random) {
         long id = random.getAsLong() & Long.MAX_VALUE;
@@ -66,10 +66,10 @@ public interface Store {
                         : CompletableFuture.failedFuture(error));
     }
 
-    /** Ends leases and deletes their keys. */
+    /** Revokes leases and deletes their keys. */
     CompletableFuture<LeasesRevoked> revoke(RevokeLeases command);
 
-    /** Forgets old revisions. */
+    /** Discards old revisions. */
     CompletableFuture<Compacted> compact(Compact command);
 
     /** Replaces the whole state by that of a backup whose parts were put before. */
@@ -91,21 +91,22 @@ public interface Store {
     /** Returns all leases of this member's replica, ordered by id. */
     List<Lease> leases();
 
-    /** Tells of a lease how long it has to live and which keys are attached to it; empty if it does not exist (any more). */
+    /** Returns the remaining TTL and the keys of a lease; empty if it does not exist (any more). */
     CompletableFuture<Optional<LeaseStatus>> leaseStatus(LeaseId id);
 
     /**
-     * Returns the newest version of what may be written, which all members have agreed that they know. It never falls. Whoever has
-     * a new form of a key or value has them {@linkplain #agreeOn agree} on the version that it came with, and writes it then.
+     * Returns the agreed data version, the newest that may be written. It never decreases. Before writing a new format
+     * of key or value, make the members {@linkplain #agreeOn agree} on the version that introduced it.
      */
     DataVersion dataVersion();
 
     /**
-     * Has the members agree that they know a version of what is written. Programs that do not know it can never join again, so it is
-     * asked for when something of that version is to be written, and not before.
+     * Makes the members agree on a data version. Programs that do not support it can never join again, so call this
+     * only when data of that version is about to be written.
      *
-     * @return completed once they agree, at once if they have before; fails with
-     *     {@link dev.roster.server.store.StoreException.DataVersionUnknownException} when one does not know it, or does not answer
+     * @return completed once they agree, immediately if they already have; fails with
+     *     {@link dev.roster.server.store.StoreException.DataVersionUnknownException} if a member does not support it or
+     *     does not respond
      */
     CompletableFuture<Void> agreeOn(DataVersion version);
 
@@ -120,39 +121,37 @@ public interface Store {
      */
     ReadView viewAt(Revision revision);
 
-    /** Returns a view that shows every command acknowledged to anybody before this call. */
+    /** Returns a view that shows every command acknowledged to any client before this call. */
     CompletableFuture<ReadView> linearizableView();
 
     /**
-     * Returns a view of at least this revision, waiting for the replica to reach it. Fails with {@link RevisionAheadException}
-     * if it is a revision that nobody can have seen yet.
+     * Returns a view of at least this revision, waiting for the replica to reach it. Fails with
+     * {@link RevisionAheadException} if it is a revision that no client can have seen yet.
      */
     CompletableFuture<ReadView> viewNotBefore(Revision revision);
 
-    /** Follows all changes of ranges, as {@link #watch(List, Revision, WatchFilter, WatchListener)} does. */
+    /** Watches all changes of ranges, as {@link #watch(List, Revision, WatchFilter, WatchListener)} does. */
     default Watch watch(List<KeyRange> ranges, Revision after, WatchListener listener) {
         return watch(ranges, after, WatchFilter.ALL, listener);
     }
 
     /**
-     * Follows changes. Each is told with what was there before it.
+     * Watches changes. Each event includes the previous value.
      *
-     * @param ranges what to follow, at least one
-     * @param after the last revision that the caller has seen; changes after it are told
-     * @param filter which changes to tell
-     * @param listener told of them
+     * @param ranges what to watch, at least one
+     * @param after the last revision that the caller has seen; later changes are reported
      * @throws RevisionCompactedException if changes after {@code after} are no longer all kept
      * @throws RevisionAheadException if this replica has not reached {@code after}
      */
     Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener);
 
     /**
-     * Opens a place in the history, from which the caller reads changes on a thread of its own.
+     * Opens a cursor on the history, from which the caller reads changes on its own thread.
      *
-     * @param ranges what to follow, at least one
-     * @param after the last revision that the caller has seen; if it is no longer kept, the first read says so
-     * @param wake called when there may be something to read, once at most after each read, and not before the first. All watches wait
-     *     for it, so it does no more than hand the reading to a thread
+     * @param ranges what to watch, at least one
+     * @param after the last revision that the caller has seen; if it is compacted, the first read fails
+     * @param wake called when there may be something to read: at most once after each read, and not before the first.
+     *     It blocks all watches, so it must only hand the read to another thread
      */
     ChangeCursor cursor(List<KeyRange> ranges, Revision after, Runnable wake);
 }

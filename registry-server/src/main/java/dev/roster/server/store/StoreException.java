@@ -3,7 +3,7 @@ package dev.roster.server.store;
 import java.time.Duration;
 import java.util.List;
 
-/** Why the store did not do what it was asked. Carries facts, knows no HTTP. */
+/** A failure of a store operation. Independent of HTTP. */
 public abstract sealed class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -43,26 +43,24 @@ public abstract sealed class StoreException extends RuntimeException {
         }
     }
 
-    /** Some members do not know a version of what is to be written, or have not said so. Nothing was done. */
+    /** Some members do not support the data version to be written, or have not confirmed it. Nothing was done. */
     public static final class DataVersionUnknownException extends StoreException {
         private static final long serialVersionUID = 1L;
 
         private final transient DataVersion version;
         private final transient List<String> members;
 
-        /** Makes the exception. */
         public DataVersionUnknownException(DataVersion version, List<String> members) {
             super("data version " + version + " is not known to " + String.join(", ", members));
             this.version = version;
             this.members = List.copyOf(members);
         }
 
-        /** Returns the version. */
         public DataVersion version() {
             return version;
         }
 
-        /** Returns the members that do not know it, or are away. */
+        /** Returns the members that do not support it, or are unreachable. */
         public List<String> members() {
             return members;
         }
@@ -74,13 +72,11 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final transient Key key;
 
-        /** Makes the exception. */
         public KeyNotFoundException(Key key) {
             super("no key " + key);
             this.key = key;
         }
 
-        /** Returns the key. */
         public Key key() {
             return key;
         }
@@ -92,13 +88,11 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final transient LeaseId lease;
 
-        /** Makes the exception. */
         public LeaseExistsException(LeaseId lease) {
             super("lease " + lease + " exists");
             this.lease = lease;
         }
 
-        /** Returns the lease. */
         public LeaseId lease() {
             return lease;
         }
@@ -110,23 +104,20 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final transient LeaseId lease;
 
-        /** Makes the exception. */
         public LeaseNotFoundException(LeaseId lease) {
             super("no lease " + lease);
             this.lease = lease;
         }
 
-        /** Returns the lease. */
         public LeaseId lease() {
             return lease;
         }
     }
 
-    /** No answer came in time: the command may or may not have been carried out, now or later. */
+    /** No response arrived in time: the command may or may not be applied, now or later. */
     public static final class OutcomeUnknownException extends StoreException {
         private static final long serialVersionUID = 1L;
 
-        /** Says what was waited for. */
         public OutcomeUnknownException(String message) {
             super(message);
         }
@@ -138,7 +129,6 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final transient Revision current;
 
-        /** Makes the exception. */
         public RevisionAheadException(Revision current) {
             super("revision is ahead of this replica, which is at " + current.value());
             this.current = current;
@@ -156,26 +146,24 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final transient Revision oldest;
 
-        /** Makes the exception. */
         public RevisionCompactedException(Revision oldest) {
             super("revision is compacted, the oldest kept is " + oldest.value());
             this.oldest = oldest;
         }
 
-        /** Returns the oldest revision that is. */
+        /** Returns the oldest retained revision. */
         public Revision oldest() {
             return oldest;
         }
     }
 
-    /** The state is as large as it may be. Nothing was done; reads, deletions and keep-alives go on. */
+    /** The state has reached its size limit. Nothing was done; reads, deletions and keep-alives still work. */
     public static final class StateFullException extends StoreException {
         private static final long serialVersionUID = 1L;
 
         private final long limitBytes;
         private final Duration retryAfter;
 
-        /** Makes the exception. */
         public StateFullException(long limitBytes, Duration retryAfter) {
             super("the store holds as much as it may, " + limitBytes + " bytes");
             this.limitBytes = limitBytes;
@@ -199,7 +187,6 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final Duration retryAfter;
 
-        /** Makes the exception. */
         public StoreFullException(Duration retryAfter) {
             super("the disk of this member is nearly full");
             this.retryAfter = retryAfter;
@@ -217,7 +204,6 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final Duration retryAfter;
 
-        /** Makes the exception. */
         public StoreOverloadedException(Duration retryAfter) {
             super("too many commands are waiting");
             this.retryAfter = retryAfter;
@@ -235,7 +221,6 @@ public abstract sealed class StoreException extends RuntimeException {
 
         private final Duration retryAfter;
 
-        /** Makes the exception. */
         public StoreUnavailableException(Duration retryAfter) {
             super("the store has no leader now");
             this.retryAfter = retryAfter;

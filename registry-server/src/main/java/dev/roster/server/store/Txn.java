@@ -18,8 +18,8 @@ public record Txn(List<Compare> compares, List<Operation> then, List<Operation> 
             Operation {
 
     /**
-     * Most operations in one transaction, of both lists and nested ones included, and most compares: what one command may
-     * cost every other that waits behind it.
+     * Maximum number of operations (both lists, including nested ones), and of compares. Bounds how long one command
+     * delays those behind it.
      */
     public static final int MAX_OPERATIONS = 1024;
 

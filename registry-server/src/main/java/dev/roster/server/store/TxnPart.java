@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A part of a transaction for {@link CommitParts}, as the value of a key. Version 1: the compares, each of one key with a
- * number; then the keys to put, without leases; then the ranges to delete.
+ * A part of a transaction for {@link CommitParts}, as the value of a key. Version 1: the compares, each of one key with
+ * a number; then the keys to put, without leases; then the ranges to delete.
  *
- * @param txn what the part says: compares, and what is done when those of all parts hold
+ * @param txn its compares, and the operations that run if the compares of all parts hold
  */
 public record TxnPart(Txn txn) {
     private static final int VERSION = 1;
 
-    /** Their places are their numbers in the form. */
+    /** The list index is the code in the encoding. */
     private static final List<Compare.Field> NUMBERS = List.of(Compare.Field.VERSION, Compare.Field.CREATED,
             Compare.Field.MODIFIED, Compare.Field.LEASE);
     private static final List<Compare.Relation> RELATIONS = List.of(Compare.Relation.EQUAL,

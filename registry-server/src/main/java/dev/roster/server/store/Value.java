@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Value implements Comparable<Value> {
 
-    /** Longest value, in bytes: a configuration item of 1 MiB with its description fits twice. */
+    /** Maximum size in bytes: a configuration item of 1 MiB with its description fits twice. */
     public static final int MAX_BYTES = 2 * 1024 * 1024;
 
     /** No bytes. */
     public static final Value EMPTY = new Value(new byte[0]);
 
     /**
-     * Longest stretch in one array. G1 sets whole regions aside for an array of half a region or more, and its regions have
-     * 1 MiB in a small heap: a value of 513 KiB would take twice its size.
+     * Maximum size of one array. G1 reserves whole regions for an array of half a region or more, and a small heap has
+     * 1 MiB regions: a value of 513 KiB would take twice its size.
      */
     static final int PIECE_BYTES = 128 * 1024 - 16;
 
@@ -78,11 +78,11 @@ public final class Value implements Comparable<Value> {
         if (order != 0) {
             return order;
         }
-        // No further pieces, which is null, come before any.
+        // Null (no further pieces) sorts first.
         return Arrays.compare(more, other.more, Arrays::compareUnsigned);
     }
 
-    /** Returns the bytes, perhaps themselves: they must not be changed. */
+    /** Returns the bytes, possibly without copying: they must not be changed. */
     byte[] bytes() {
         return more == null ? first : toBytes();
     }

@@ -16,10 +16,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link ValueWriter} wrote, field by field in the same order. Every method takes the name of the field, for the
- * message: bytes that are too short, too long or not of the expected form are refused with {@link CorruptStateException},
- * which names the field and the offset in bytes. No length that is read is trusted: nothing is allocated before that many
- * bytes are known to be there. For one thread.
+ * Reads what {@link ValueWriter} wrote, field by field in the same order. Every method takes the name of the field, for
+ * the message: bytes that are too short, too long or not of the expected format are rejected with
+ * {@link CorruptStateException}, which names the field and the offset in bytes. No length that is read is trusted:
+ * nothing is allocated before that many bytes are known to be there. For one thread.
  */
 public final class ValueReader {
 
@@ -48,7 +48,7 @@ public final class ValueReader {
         this(bytes, newestVersion, 0);
     }
 
-    /** Begins to read bytes that are part of something larger, where they are at an offset that messages add to theirs. */
+    /** Reads bytes that are embedded at an offset, which is added to the offsets in error messages. */
     ValueReader(byte[] bytes, int newestVersion, long base) {
         this.bytes = bytes;
         this.base = base;
@@ -63,7 +63,7 @@ public final class ValueReader {
         return version;
     }
 
-    /** Reads a truth value. */
+    /** Reads a boolean. */
     public boolean flag(String field) {
         int start = offset;
         int octet = octet(field);
@@ -123,7 +123,7 @@ public final class ValueReader {
         int start = offset;
         int length = count(field);
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-        // The replacement character may stand for damage, or for itself: only then is a closer look worth its price.
+        // U+FFFD may mean corruption or be literal: only then is strict decoding worth its cost.
         if (text.indexOf('\uFFFD') >= 0) {
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, offset, length));
@@ -233,14 +233,14 @@ public final class ValueReader {
         return offset == bytes.length;
     }
 
-    /** Demands that nothing is left. */
+    /** Checks that no bytes remain. */
     public void end() {
         if (!atEnd()) {
             throw damaged("end", offset, "is followed by " + (bytes.length - offset) + " more bytes");
         }
     }
 
-    /** Returns the exception to throw when a field that could be read makes no sense. */
+    /** Returns the exception to throw for a field that is readable but invalid. */
     public CorruptStateException damaged(String field, int atOffset, String what) {
         return new CorruptStateException(field + " " + what + ", at offset " + (base + atOffset));
     }

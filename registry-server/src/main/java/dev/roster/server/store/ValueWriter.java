@@ -37,7 +37,7 @@ public final class ValueWriter {
         buffer[size++] = (byte) version;
     }
 
-    /** Writes a truth value. */
+    /** Writes a boolean. */
     public ValueWriter flag(boolean flag) {
         return octet(flag ? 1 : 0);
     }

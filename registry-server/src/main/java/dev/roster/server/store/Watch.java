@@ -6,19 +6,19 @@ import java.util.List;
 public interface Watch extends AutoCloseable {
 
     /**
-     * Asks for one call of {@link WatchListener#onProgress}, soon and after all that is pending: a watch that nothing matches
-     * is not told of the revisions that pass by. Returns at once.
+     * Requests one call of {@link WatchListener#onProgress}, after all pending events. Without it, a watch that matches
+     * nothing never learns of new revisions. Returns immediately.
      */
     void requestProgress();
 
     /**
-     * Ends the watch. No call of its listener begins after this returns. A call that is under way on another thread is
-     * waited for; one that makes this call itself is not, and is the last.
+     * Closes the watch. No listener call starts after this returns. Waits for a call in progress on another thread; if
+     * the listener itself closes the watch, that call is the last.
      */
     @Override
     void close();
 
-    /** Which changes a watch is told of. */
+    /** Which changes a watch receives. */
     enum WatchFilter {
 
         /** All of them. */
@@ -55,15 +55,15 @@ public interface Watch extends AutoCloseable {
         void onEvents(Revision revision, List<KeyEvent> events);
 
         /**
-         * Called when everything up to a revision has been told and nothing else is pending: once the watch has caught up after
-         * it began, after changes were told, and when {@link Watch#requestProgress} asked for it; not for each revision.
+         * Called when all events up to a revision have been delivered and none is pending: after the initial catch-up,
+         * after events, and on {@link Watch#requestProgress}; not for each revision.
          *
          * @param revision the revision that the replica has reached
          */
         default void onProgress(Revision revision) {}
 
         /**
-         * Called when the watch ends because changes that it has not been told are no longer kept. It is the last call.
+         * Called when the watch ends because undelivered changes have been compacted. It is the last call.
          *
          * @param oldest the oldest revision that a new watch may start at
          */

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Applies batches to a state machine, each once however often it is proposed: a pure function, as the machine itself is. The
- * outcomes of a batch are remembered until its proposer says that it knows them, and are part of the image.
+ * Applies batches to a state machine exactly once, however often they are proposed; deterministic, like the machine
+ * itself. The outcomes of a batch are cached until its proposer acknowledges them, and are part of the image.
  *
- * <p>For the engine's thread alone; the image may be written by another.
+ * <p>Confined to the engine's thread; another thread may write the image.
  */
 public final class BatchMachine {
     private final StateMachine machine;
     private ClientTable clients = new ClientTable();
 
-    /** Makes a machine that remembers nothing yet. Nobody else applies to the state machine, or restores it. */
+    /** Creates a machine with an empty cache. Nothing else may apply to the state machine or restore it. */
     public BatchMachine(StateMachine machine) {
         this.machine = machine;
     }
@@ -35,9 +35,8 @@ public final class BatchMachine {
      *
      * @param time the time of the entry, for the state machine: what is remembered of batches does not depend on it
      * @param batch as {@link CommandCodec#encodeBatch} made it
-     * @return outcomes for {@link CommandCodec#decodeOutcomes}, as many as commands. None at all if the batch was applied, or
-     *     given up by its proposer, so long ago that nothing is remembered: it is not applied again, and what became of it
-     *     can no longer be told
+     * @return outcomes for {@link CommandCodec#decodeOutcomes}, as many as commands. Empty if the batch was applied, or
+     *     abandoned by its proposer, too long ago to be cached: it is not applied again, and its outcomes are unknown
      * @throws dev.roster.server.store.CorruptStateException if the bytes are no batch; the replica must stop
      */
     public byte[] apply(Instant time, byte[] batch) {

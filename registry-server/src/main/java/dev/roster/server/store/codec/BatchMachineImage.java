@@ -17,7 +17,7 @@ final class BatchMachineImage implements StateImage {
     /** "RSTB": Roster state, batches. */
     private static final int MAGIC = 0x52535442;
 
-    /** Version 1 noted when a client was last used; what is kept follows from their order alone. */
+    /** Version 1 stored when a client was last used; eviction depends only on the order of clients. */
     private static final int FORMAT = 2;
 
     private static final int CLIENT = 1;
@@ -49,7 +49,7 @@ final class BatchMachineImage implements StateImage {
         state.writeTo(output);
     }
 
-    /** Reads the clients, and nothing of what is behind them. */
+    /** Reads the clients, and stops before the image of the state machine. */
     static ClientTable readClients(DataInput input) throws IOException {
         ChunkReader chunks = new ChunkReader(input, MAGIC, FORMAT);
         ClientTable clients = new ClientTable();

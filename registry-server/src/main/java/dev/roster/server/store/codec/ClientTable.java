@@ -8,37 +8,37 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is remembered of each proposer, least recently used first. It is bounded in every direction, by numbers of things that
- * the log holds and never by time: the time of an entry is the clock of whoever led, which may jump. So what is given up is
- * the same on every replica, and no clock makes a batch that is proposed again be applied again.
+ * Deduplication state per proposer, least recently used first. It is bounded by counts and sizes, never by time: the
+ * time of an entry comes from the leader's clock, which may jump. So eviction is identical on every replica, and no
+ * clock jump can cause a retried batch to be applied twice.
  */
 final class ClientTable {
 
     /**
-     * Most proposers. A member has one for each of its starts and sends a batch again within seconds, so that one whose
-     * outcome is still wanted is never behind a thousand others.
+     * Maximum number of proposers. A member creates one per start and retries within seconds, so one that still needs
+     * an outcome is never evicted by a thousand others.
      */
     static final int MAX_CLIENTS = 1024;
 
-    /** Most batches of one proposer that are remembered: it has a few outstanding at a time. */
+    /** Maximum cached batches per proposer, which has only a few outstanding at a time. */
     static final int MAX_BATCHES = 64;
 
-    /** Most bytes of outcomes of one proposer that are remembered. */
+    /** Maximum bytes of cached outcomes per proposer. */
     static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    /** Most bytes of outcomes of all proposers: those of members that are gone must not fill the memory. */
+    /** Maximum bytes of cached outcomes in total: those of departed members must not fill the heap. */
     static final long MAX_BYTES_OF_ALL = 64L * 1024 * 1024;
 
-    /** Stands for outcomes that were given up: of a batch that is known to have been applied. */
+    /** Placeholder for the evicted outcomes of a batch that is known to have been applied. */
     private static final byte[] GIVEN_UP = CommandCodec.encodeOutcomes(List.of());
 
     private final Map<Long, Client> clients = new LinkedHashMap<>();
     private long bytesOfAll;
 
     /**
-     * Returns a client, newly made if it is unknown, as the most recent one.
+     * Returns a client, creating it if necessary, and marks it as most recently used.
      *
-     * @param oldestOutstanding what it will not ask for again ends before this sequence number
+     * @param oldestOutstanding the client will not retry batches before this sequence number
      */
     Client touch(long id, long oldestOutstanding) {
         Client client = clients.remove(id);
@@ -126,7 +126,7 @@ final class ClientTable {
             }
         }
 
-        /** Returns the outcomes of a batch, which are those of an empty one if they are forgotten; null if it is new. */
+        /** Returns the outcomes of a batch: an empty list, encoded, if they were evicted; null if the batch is new. */
         byte @Nullable [] find(long sequence) {
             return sequence < floor ? GIVEN_UP : outcomes.get(sequence);
         }

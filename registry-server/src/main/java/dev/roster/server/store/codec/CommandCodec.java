@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Commands, batches and outcomes as bytes. Equal ones have equal bytes, of the oldest version that can say them: so members
- * of that version go on understanding one another while a cluster is upgraded. Every form that was released can be read by later
- * versions; a newer form than this program knows, and damage of any kind, is refused with {@link CorruptStateException}.
+ * Encodes commands, batches and outcomes. Equal values have equal bytes, in the oldest version that can represent them,
+ * so that older members can still read them during a rolling upgrade. Every released format stays readable; a newer
+ * format, or any corruption, is rejected with {@link CorruptStateException}.
  */
 public final class CommandCodec {
 
@@ -69,7 +69,7 @@ public final class CommandCodec {
         });
     }
 
-    /** Returns the bytes of what became of the commands of a batch, in its order. */
+    /** Returns the bytes of the outcomes of a batch, in command order. */
     public static byte[] encodeOutcomes(List<CommandOutcome> outcomes) {
         int version = outcomes.stream().mapToInt(OutcomeFields::versionOf).max().orElse(1);
         ValueWriter writer = new ValueWriter(version).count(outcomes.size());
@@ -94,7 +94,7 @@ public final class CommandCodec {
             reader.end();
             return decoded;
         } catch (InvalidCommandException e) {
-            // Whoever wrote these bytes had such a value in hand, so a value that cannot be is damage.
+            // The writer held a valid value, so an invalid one means corruption.
             throw reader.damaged(e.field(), reader.offset(), "is out of range: " + e.getMessage());
         }
     }

@@ -29,23 +29,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** The fields of commands. The numbers of kinds are part of the form: they are never changed or used again. */
+/** Encodes the fields of commands. The type codes are part of the format: never change or reuse them. */
 final class CommandFields {
     private static final int TXN = 1;
     private static final int GRANT_LEASE = 2;
     private static final int REVOKE_LEASES = 3;
     private static final int COMPACT = 4;
 
-    /** Of version 2. */
+    /** Since version 2. */
     private static final int RESTORE = 5;
 
-    /** Of version 3. */
+    /** Since version 3. */
     private static final int EXPIRE_LEASES = 6;
 
-    /** Of version 4. */
+    /** Since version 4. */
     private static final int COMMIT_PARTS = 7;
 
-    /** Of version 5. */
+    /** Since version 5. */
     private static final int RAISE_DATA_VERSION = 8;
 
     private static final int PUT_KEY = 1;
@@ -53,7 +53,7 @@ final class CommandFields {
     private static final int READ_KEYS = 3;
     private static final int NESTED_TXN = 4;
 
-    /** Kinds of version 2. */
+    /** Types added in version 2. */
     private static final int PUT_KEY_QUIETLY = 5;
     private static final int UPDATE_KEY = 6;
     private static final int DELETE_KEYS_QUIETLY = 7;
@@ -65,7 +65,7 @@ final class CommandFields {
 
     private CommandFields() {}
 
-    /** Returns the oldest version of the form that can say a command: members of that version understand it. */
+    /** Returns the oldest format version that can represent a command. */
     static int versionOf(Command command) {
         return switch (command) {
             case Txn txn -> isNewer(txn.then()) || isNewer(txn.otherwise()) ? 2 : 1;
@@ -324,7 +324,7 @@ final class CommandFields {
         };
     }
 
-    /** Reads a bound of a range: a key, or what follows on the longest key at once, which is a byte longer. */
+    /** Reads a range bound: a key, or the successor of a maximum-length key, which is one byte longer. */
     private static Key readBound(ValueReader reader, String field) {
         byte[] bytes = reader.bytes(field);
         int last = bytes.length - 1;

@@ -15,16 +15,16 @@ import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 
-/** What became of a command of a batch: the same on every replica. */
+/** The outcome of a command in a batch; identical on every replica. */
 public sealed interface CommandOutcome {
 
     /** The command was carried out. */
     record Done(CommandResult result) implements CommandOutcome {}
 
     /**
-     * The command was refused and changed nothing.
+     * The command was rejected and changed nothing.
      *
-     * @param reason one that follows from the state: never overload, unavailability or an unknown outcome
+     * @param reason determined by the state: never overload, unavailability or an unknown outcome
      */
     record Refused(StoreException reason) implements CommandOutcome {
         public Refused {

@@ -19,7 +19,7 @@ enum Envelope {
 
     private static final int HEADER_BYTES = 1 + Integer.BYTES + Integer.BYTES;
 
-    /** So much is allocated at once for a length of unknown honesty. */
+    /** Initial allocation for content whose declared length is not trusted. */
     private static final int STEP_BYTES = 1024 * 1024;
 
     private final byte kind;

@@ -35,14 +35,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of results and refusals. The numbers of kinds are part of the form: they are never changed or used again. */
+/** Encodes results and rejections. The type codes are part of the format: never change or reuse them. */
 final class OutcomeFields {
     private static final int TXN_RESULT = 1;
     private static final int LEASE_GRANTED = 2;
     private static final int LEASES_REVOKED = 3;
     private static final int COMPACTED = 4;
 
-    /** Of version 2. */
+    /** Since version 2. */
     private static final int RESTORED = 5;
 
     private static final int INVALID_COMMAND = 65;
@@ -51,7 +51,7 @@ final class OutcomeFields {
     private static final int LEASE_NOT_FOUND = 68;
     private static final int LEASE_EXISTS = 69;
 
-    /** Of version 2. */
+    /** Since version 2. */
     private static final int KEY_NOT_FOUND = 70;
 
     private static final int KEY_PUT = 1;
@@ -59,13 +59,13 @@ final class OutcomeFields {
     private static final int KEYS_READ = 3;
     private static final int NESTED_RESULT = 4;
 
-    /** Of version 2. */
+    /** Since version 2. */
     private static final int KEYS_COUNTED = 5;
     private static final int KEYS_FOUND = 6;
 
     private OutcomeFields() {}
 
-    /** Returns the oldest version of the form that can say an outcome. */
+    /** Returns the oldest format version that can represent an outcome. */
     static int versionOf(CommandOutcome outcome) {
         return switch (outcome) {
             case CommandOutcome.Done(TxnResult result) -> isNewer(result) ? 2 : 1;

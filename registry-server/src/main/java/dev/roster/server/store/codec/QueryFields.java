@@ -7,7 +7,7 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
-/** The fields of queries. The codes are part of the form: they are never changed or used again. */
+/** Encodes the fields of queries. The codes are part of the format: never change or reuse them. */
 final class QueryFields {
 
     private QueryFields() {}

@@ -1,26 +1,27 @@
 package dev.roster.server.store.raft;
 
 /**
- * Whether entries that a leader sends join this member's log.
+ * Decides whether a follower may append the entries that a leader sends.
  *
- * <p>Raft §5.3 has a follower compare the term of the entry before. A leader of Atomix 3.1.12 sends 0 for it when that entry
- * is the last one that it has compacted, and a follower takes 0 for "there is nothing before": it throws its log away, or
- * takes its own entries up to there for committed, whatever their terms. And a follower that has compacted that entry
- * itself compares the term of another.
+ * <p>Raft §5.3 has a follower compare the term of the preceding entry. An Atomix 3.1.12 leader sends term 0 when that
+ * is the last entry it has compacted, and the follower reads 0 as "no preceding entry": it discards its log, or treats
+ * its own entries up to there as committed, whatever their terms. A follower that has itself compacted that entry
+ * compares the term of the wrong one.
  *
- * <p>Without the right entry to compare, entries join only when all before them are committed, and this member has what was
- * committed: then it is the same. If not, the leader is told where this log ends, goes on from there, or sends a snapshot.
+ * <p>If the term cannot be compared, entries are accepted only when all preceding ones are committed and present on
+ * this member, so that the logs match. Otherwise the leader learns where this log ends, and resumes there or sends a
+ * snapshot.
  */
 enum AppendAdmission {
     /** Atomix compares the right entry. */
     AS_IT_IS,
     /** The entry before is committed and no longer in the log: there is nothing to compare. */
     WITHOUT_PREVIOUS_TERM,
-    /** The leader must begin elsewhere. */
+    /** The leader must resume at another index. */
     REFUSED;
 
     /**
-     * Decides.
+     * Classifies an append request.
      *
      * @param previous index of the entry before those that are sent
      * @param previousTerm its term, 0 if the leader does not know

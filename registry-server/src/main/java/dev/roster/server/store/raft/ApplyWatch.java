@@ -12,16 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether what is committed is applied too. A member whose state machine stands still answers with an old state as if it
- * were the last one, and nobody would notice but those who wait for their writes.
+ * Detects a stuck state machine: entries that are committed but not applied. Such a member would serve stale state as
+ * current, and only clients that wait for writes would notice.
  *
- * <p>{@link #isStuck} may be called by any thread, {@link #look} by one.
+ * <p>{@link #isStuck} is thread-safe; {@link #look} is called by one thread.
  */
 final class ApplyWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplyWatch.class);
 
-    /** Far longer than the largest command takes: a restoration of a million keys is one, of some seconds. */
+    /** Far longer than the slowest command: restoring a million keys takes a few seconds. */
     static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
     private final LongSupplier committed;
@@ -33,11 +33,11 @@ final class ApplyWatch {
     private volatile boolean stuck;
 
     /**
-     * Makes it.
+     * Creates the watchdog.
      *
      * @param committed index of the last entry that is committed
      * @param applied index of the last entry that is applied
-     * @param threads all threads, with what they are at
+     * @param threads stack traces of all threads
      */
     ApplyWatch(LongSupplier committed, LongSupplier applied, LongSupplier nanoTime,
             Supplier<Map<Thread, StackTraceElement[]>> threads, MeterRegistry meters) {
@@ -51,7 +51,7 @@ final class ApplyWatch {
                 .register(meters);
     }
 
-    /** Looks again. To be called a few times a second. */
+    /** Checks progress. Call a few times a second. */
     void look() {
         long now = nanoTime.getAsLong();
         long index = applied.getAsLong();

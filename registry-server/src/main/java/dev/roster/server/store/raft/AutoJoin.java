@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the cluster take this member in without an admin, where whoever deploys it wants that: it asks to be added while it has no data and
- * is unknown to the others, and for a vote while it is a learner. The leader decides as it does for an admin. A member that was
- * removed has data, so it does not come back by itself. May be used by any thread.
+ * Joins the cluster without an admin, if enabled: asks to be added as a learner while this member has no data and is
+ * unknown to the others, then asks to be promoted. The leader applies the same checks as for an admin. A removed member
+ * has data, so it does not rejoin automatically. Thread-safe.
  */
 final class AutoJoin {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoJoin.class);
 
-    /** Between two requests for a vote. */
+    /** Interval between requests for promotion. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final boolean wanted;
@@ -35,10 +35,10 @@ final class AutoJoin {
     private volatile long lastVote;
 
     /**
-     * Makes it.
+     * Creates the joiner.
      *
-     * @param wanted whether this member asks at all
-     * @param messages heard by members of every cluster
+     * @param wanted whether auto-join is enabled
+     * @param messages not scoped to a cluster
      */
     AutoJoin(boolean wanted, ClusterCommunicationService messages, MemberId self, LongSupplier nanoTime) {
         this.wanted = wanted;
@@ -48,12 +48,12 @@ final class AutoJoin {
         this.lastVote = nanoTime.getAsLong();
     }
 
-    /** Tells whether this member asks at all. */
+    /** Returns whether auto-join is enabled. */
     boolean isWanted() {
         return wanted;
     }
 
-    /** Asks a member of a cluster that does not know this one; if it leads, it adds this one. To be called until that is so. */
+    /** Asks a cluster member to add this one, which it does if it is the leader. Call until it succeeds. */
     void askToBeAdded(UUID cluster, MemberId other) {
         if (wanted && asked.add(other)) {
             var _ = MembershipRelay.askToBeAdded(messages, cluster, self, other).whenComplete((answer, error) -> {
@@ -64,10 +64,10 @@ final class AutoJoin {
     }
 
     /**
-     * Asks for a vote now and then; to be called often.
+     * Periodically asks for promotion to voter; call often.
      *
-     * @param learns whether this member takes part without a vote
-     * @param leader makes changes, or refuses them as long as too much is missing here
+     * @param learns whether this member is a learner
+     * @param leader applies the change, or rejects it while this member lags too far behind
      */
     void askForVote(BooleanSupplier learns, Function<MembershipChange, CompletableFuture<Void>> leader) {
         long now = nanoTime.getAsLong();

@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cluster a member's data is of. Members of two clusters never talk to each other, whatever their addresses and names:
- * what the one acknowledged would be lost to the other. Durable; may be used by any thread.
+ * The id of the cluster that a member's data belongs to. Members of different clusters never communicate, whatever
+ * their addresses and names: one would lose what the other acknowledged. Durable and thread-safe.
  *
- * <p>Each member of a new cluster proposes a random id, for good; the proposal of the one whose name comes first is the
- * cluster's. So all find the same, however often they are restarted meanwhile.
+ * <p>Each member of a new cluster persists a random proposal; that of the member whose name sorts first becomes the
+ * cluster id. So all agree, however often they restart meanwhile.
  */
 final class ClusterIdentity {
 
     private static final String PROPOSAL = "proposal=";
     private static final String CLUSTER = "cluster=";
 
-    /** Beside the file, has the ids of clusters that this one was made from by force, one a line; there is none otherwise. */
+    /** Sibling file with the ids of the clusters that this one was force-created from, one per line; else absent. */
     private static final String LEFT = "left";
 
     private final Path file;
@@ -79,13 +79,13 @@ final class ClusterIdentity {
         return proposal;
     }
 
-    /** Returns the cluster that this member is of, null while it has not joined one. */
+    /** Returns the cluster id, null until this member has joined one. */
     @Nullable
     UUID cluster() {
         return cluster;
     }
 
-    /** Returns the cluster that this member is of; it must have joined one. */
+    /** Returns the cluster id; this member must have joined one. */
     UUID id() {
         UUID joined = cluster;
         if (joined == null) {
@@ -94,7 +94,7 @@ final class ClusterIdentity {
         return joined;
     }
 
-    /** Makes this member one of a cluster, for good. Durable when it returns. */
+    /** Binds this member to a cluster permanently. Durable on return. */
     synchronized UUID adopt(UUID joined) {
         UUID present = cluster;
         if (present == null) {
@@ -106,15 +106,15 @@ final class ClusterIdentity {
     }
 
     /**
-     * Notes that a new cluster is made of what a member of another one had. Those may come back with their data, and are none to be
-     * afraid of.
+     * Records the clusters whose data a new cluster is force-created from. Their members may return with their data,
+     * which is not a cause for alarm.
      */
     static void leave(Path raft, List<UUID> clusters) {
         String lines = clusters.stream().map(UUID::toString).collect(Collectors.joining("\n"));
         MemberDirectory.writeSynced(raft.resolve(LEFT), lines.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the clusters that this member's data was made from by force. */
+    /** Returns the clusters that this member's data was force-created from. */
     List<UUID> left() {
         Path left = file.resolveSibling(LEFT);
         try {

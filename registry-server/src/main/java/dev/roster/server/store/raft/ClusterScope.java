@@ -18,9 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages between the members of one cluster. Each subject carries the cluster's id, so that a member of another cluster has
- * nobody who hears it. Until it is known of which cluster this member is, nothing is sent and nothing is heard. May be used by
- * any thread.
+ * Messaging within one cluster. Each subject carries the cluster id, so a message from another cluster finds no
+ * handler. Nothing is sent or received until this member's cluster is known. Thread-safe.
  */
 final class ClusterScope implements ClusterCommunicationService {
 
@@ -32,7 +31,7 @@ final class ClusterScope implements ClusterCommunicationService {
         this.messages = messages;
     }
 
-    /** Begins to send and to hear. */
+    /** Starts sending and receiving. */
     synchronized void enter(UUID id) {
         if (cluster == null) {
             cluster = id;
@@ -45,7 +44,7 @@ final class ClusterScope implements ClusterCommunicationService {
         return scoped(cluster, subject);
     }
 
-    /** Returns the subject under which the members of a cluster hear a message. */
+    /** Returns a subject prefixed with the cluster id. */
     static String scoped(@Nullable UUID cluster, String subject) {
         return cluster + "/" + subject;
     }
@@ -101,7 +100,7 @@ final class ClusterScope implements ClusterCommunicationService {
         });
     }
 
-    /** A member that does not hear is as good as one that is away: clients of Atomix turn to another then, and only then. */
+    /** Treats a member without a handler as unreachable: only then do Atomix clients try another member. */
     private static ConnectException notConnected(MemberId to) {
         return new ConnectException(to + " is of another cluster, or not ready yet");
     }

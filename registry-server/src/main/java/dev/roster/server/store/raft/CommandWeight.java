@@ -22,7 +22,7 @@ import java.util.List;
 /** How many bytes a command takes in the log, at most: an upper bound that costs less than encoding it. */
 final class CommandWeight {
 
-    /** Lengths, type, numbers of one part. */
+    /** Overhead of one part: lengths, type and numbers. */
     private static final int PART_BYTES = 32;
 
     private CommandWeight() {}

@@ -9,11 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader's word to the others that entries are committed, sent as soon as they are.
+ * Notifies followers of a new commit index immediately.
  *
- * <p>Atomix 3.1.12 tells with the next entries, or the next heartbeat: a lone write through a follower, and a watch on one,
- * would wait for that, half an interval on average. The word is an append without entries (Raft §5.3), which a follower
- * that lacks the last committed entry refuses, so that what is sent may be lost, late or repeated.
+ * <p>Atomix 3.1.12 sends it only with the next entries or heartbeat, which delays a lone write or a watch on a follower
+ * by half an interval on average. The announcement is an append without entries (Raft §5.3), which a follower rejects
+ * if it lacks the last committed entry; so it may safely be lost, late or repeated.
  */
 final class CommitAnnouncement {
 
@@ -21,7 +21,7 @@ final class CommitAnnouncement {
 
     private CommitAnnouncement() {}
 
-    /** Sends it to every member that answers, if this member leads. To be called by the Raft thread. */
+    /** Sends it to every reachable member, if this member is the leader. Call on the Raft thread. */
     static void send(RaftContext raft) {
         if (raft.getRole() != RaftServer.Role.LEADER || !(raft.getProtocol() instanceof GuardedProtocol protocol)) {
             return;
@@ -29,13 +29,13 @@ final class CommitAnnouncement {
         AppendRequest request = null;
         for (RaftMemberContext member : raft.getCluster().getRemoteMemberStates()) {
             if (member.getFailureCount() > 0 || !member.canInstall()) {
-                // It is away, or is being sent a snapshot.
+                // Unreachable, or receiving a snapshot.
                 continue;
             }
             if (request == null) {
                 request = request(raft);
             }
-            // Nothing hangs on the answer: who did not get this is told with the next entries.
+            // Best effort: a member that misses this learns the commit index with the next entries.
             var _ = protocol.announce(member.getMember().memberId(), request).whenComplete((answer, error) -> {
                 if (error != null) {
                     LOG.debug("{} was not told what is committed", member.getMember().memberId(), error);
@@ -51,7 +51,7 @@ final class CommitAnnouncement {
                 .withLeader(raft.getCluster().getMember().memberId())
                 .withPrevLogIndex(raft.getCommitIndex())
                 .withPrevLogTerm(raft.getTerm())
-                // The class that the members' serializer knows; List.of() is none.
+                // The members' serializer knows this class, but not that of List.of().
                 .withEntries(Collections.emptyList())
                 .withCommitIndex(raft.getCommitIndex())
                 .build();

@@ -21,27 +21,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks how much room the log has, and has new data refused before a write would fail.
+ * Monitors free disk space, and rejects new data before a log write would fail.
  *
- * <p>Atomix 3.1.12 begins no new file of the log when less than three of them would fit; a command then hangs until its time
- * is over, and nobody knows whether it was carried out. Ending leases and compaction, which make room, are still taken
- * until then.
+ * <p>Atomix 3.1.12 starts no new log segment when fewer than three would fit; a command then hangs until it times out,
+ * with an unknown outcome. Lease revocation and compaction, which free space, are accepted until then.
  *
- * <p>{@link #refuses} and {@link #hasRoom} may be called by any thread, everything else by one.
+ * <p>{@link #refuses} and {@link #hasRoom} are thread-safe; everything else is called by one thread.
  */
 public final class DiskWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-    /** Room for three files that Atomix wants, and as much again for what is under way and a small snapshot. */
+    /** The three segments that Atomix requires, and as much again for writes in flight and a small snapshot. */
     public static final long LOW_BYTES = 6L * RaftNode.SEGMENT_BYTES;
 
-    /** A little more ends the state than begins it, so that it does not come and go. */
+    /** Higher than the low threshold (hysteresis), so that the state does not flap. */
     public static final long ENOUGH_BYTES = 8L * RaftNode.SEGMENT_BYTES;
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The others may be as full, and every change of the leader takes a moment. */
+    /** Limits handovers: the other disks may be just as full, and every leader change takes time. */
     private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Path directory;
@@ -75,7 +74,7 @@ public final class DiskWatch {
         }
     }
 
-    /** Looks again, unless it has just done so. */
+    /** Checks the free space, at most once a second. */
     void look() {
         long now = nanoTime.getAsLong();
         if (now - lookedAt < LOOK_NANOS) {
@@ -107,7 +106,7 @@ public final class DiskWatch {
         return !low;
     }
 
-    /** Tells whether another member had better lead: now and then while there is little room. */
+    /** Returns whether to try a leadership transfer: periodically true while disk space is low. */
     boolean asksForAnotherLeader() {
         long now = nanoTime.getAsLong();
         if (!low || (asked && now - askedAt < HANDOVER_NANOS)) {

@@ -5,10 +5,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks the leader how it judges leases, has it let go of those that it holds back, and tells it who begins to serve, whichever
- * member is asked.
+ * Forwards lease expiry requests to the leader, from any member: read the state, release self-preservation, or announce
+ * that a member has started serving.
  *
- * <p>A question is a byte, of which those that a leader does not know ask for nothing more than the answer; its answer the four fields of {@link ExpiryState}.
+ * <p>A request is one byte; a leader treats an unknown one as a read. The response is the four fields of
+ * {@link ExpiryState}.
  */
 final class ExpiryRelay {
 
@@ -30,22 +31,22 @@ final class ExpiryRelay {
         });
     }
 
-    /** Begins to answer the other members. */
+    /** Starts handling requests from other members. */
     void open() {
         call.open();
     }
 
-    /** Returns how the leader judges leases. */
+    /** Returns the leader's expiry state. */
     CompletableFuture<ExpiryState> state() {
         return call.ask(new byte[]{TELL}).thenApply(ExpiryRelay::decode);
     }
 
-    /** Has the leader end what it holds back; returns how it judges leases then. */
+    /** Makes the leader release self-preservation; returns the resulting state. */
     CompletableFuture<ExpiryState> release() {
         return call.ask(new byte[]{RELEASE}).thenApply(ExpiryRelay::decode);
     }
 
-    /** Tells the leader that this member can be reached by those who keep leases alive; without one nothing is judged. */
+    /** Notifies the leader that clients can send keep-alives to this member. Without a leader, nothing expires. */
     void tellThatThisMemberServes() {
         var _ = call.ask(new byte[]{SERVES});
     }

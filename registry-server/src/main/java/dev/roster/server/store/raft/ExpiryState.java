@@ -3,15 +3,15 @@ package dev.roster.server.store.raft;
 import java.time.Duration;
 
 /**
- * How the leader judges leases at one moment.
+ * The leader's lease expiry state at one moment.
  *
- * @param leases leases that are not ending
- * @param overdue those of them whose time is over
- * @param heldBack whether their end is held back
- * @param heldFor for how long already; zero if it is not
+ * @param leases leases that are not being revoked
+ * @param overdue those of them that are past their deadline
+ * @param heldBack whether self-preservation is active
+ * @param heldFor for how long it has been; zero if it is not
  */
 public record ExpiryState(int leases, int overdue, boolean heldBack, Duration heldFor) {
 
-    /** What a member tells that judges nothing. */
+    /** The state of a member that is not in charge of expiry. */
     static final ExpiryState NONE = new ExpiryState(0, 0, false, Duration.ZERO);
 }

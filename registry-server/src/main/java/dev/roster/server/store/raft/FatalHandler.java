@@ -1,8 +1,8 @@
 package dev.roster.server.store.raft;
 
 /**
- * Stops the member when it can no longer keep its promises: an entry that can't be applied, a sync that failed, a
- * snapshot that can't be written or read. A member that went on would serve wrong state or acknowledge what it may lose.
+ * Stops the member when it can no longer guarantee correctness: an entry cannot be applied, a sync failed, or a
+ * snapshot cannot be written or read. Continuing would serve wrong state or acknowledge writes that may be lost.
  */
 @FunctionalInterface
 public interface FatalHandler {

@@ -10,18 +10,18 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * Up to where this member has said that it has the log, kept beside the log. A log that ends before it has lost entries that
- * somebody counts on.
+ * The last log entry that this member has acknowledged, stored beside the log. A log that ends earlier has lost
+ * acknowledged entries.
  *
- * <p>Atomix 3.1.12 reads a log up to the first entry that it can't read and takes that for its end, so that a member with a
- * damaged file would serve an old state, and vote, without a word.
+ * <p>Atomix 3.1.12 treats the first unreadable entry as the end of the log, so a member with a corrupt file would
+ * silently serve stale state, and vote.
  *
- * <p>The file has two slots, written in turn, each with a number that counts up, index, term and CRC-32C: when one is torn,
- * the other still holds. {@link #raise} leaves it to the kernel when the mark reaches the disk: a process that is killed
- * loses nothing; after a power failure the mark may be older than the log, which makes it ask for less. {@link #lower}
- * syncs, because a mark that is too high would make a whole log look damaged.
+ * <p>The file has two slots, written alternately, each with a sequence number, index, term and CRC-32C: if one is torn,
+ * the other is still valid. {@link #raise} does not sync: a killed process loses nothing, and after a power failure the
+ * mark may be older than the log, which only weakens the check. {@link #lower} syncs, because a mark that is too high
+ * would make an intact log look corrupt.
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 final class HighWaterMark implements AutoCloseable {
 
@@ -44,10 +44,9 @@ final class HighWaterMark implements AutoCloseable {
     }
 
     /**
-     * Opens the mark, or makes one when there is no log yet.
+     * Opens the mark, or creates it if there is no log yet.
      *
-     * @param logExists whether there is a log that it should stand beside
-     * @throws MemberStartException if it is missing or neither slot is whole
+     * @throws MemberStartException if there is a log, and the mark is missing or both slots are corrupt
      */
     static HighWaterMark open(Path file, boolean logExists) {
         boolean exists = Files.exists(file);
@@ -94,8 +93,8 @@ final class HighWaterMark implements AutoCloseable {
     }
 
     /**
-     * Notes that entries after this one are about to be cut off. Durable when it returns. A mark before it stays: what was never
-     * acknowledged may be lost up to the cut, too.
+     * Records that the entries after this one are about to be truncated. Durable on return. An earlier mark stays:
+     * unacknowledged entries before the truncation point may be lost too.
      */
     void lower(long index, long term) {
         if (index < this.index) {
@@ -131,7 +130,7 @@ final class HighWaterMark implements AutoCloseable {
         this.term = term;
     }
 
-    /** Takes the newer of the slots that are whole; tells whether there is one. */
+    /** Loads the newer valid slot; returns whether there is one. */
     private boolean read() throws IOException {
         for (int i = 0; i < 2; i++) {
             slot.clear();

@@ -4,14 +4,13 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
 import java.time.Duration;
 
 /**
- * When so many leases end at once that it says more about the network than about those who held them: their end is then held
- * back, as Eureka does by its self-preservation.
+ * Thresholds for self-preservation, as in Eureka: expiry is suspended when so many leases expire at once that a network
+ * failure is likelier than failed clients.
  *
- * @param enabled whether it ever is
- * @param threshold the share of all leases that may end within the window, above 0 and at most 1
- * @param minimum so many may end within the window whatever their share, 1 or more
- * @param window how long back ends are counted together
- * @param maxHold after which the leases are ended all the same
+ * @param threshold the share of all leases that may expire within the window, above 0 and at most 1
+ * @param minimum with fewer expiries within the window, their share does not matter; 1 or more
+ * @param window the period over which expiries are counted
+ * @param maxHold how long expiry is suspended at most
  */
 public record HoldBackRules(boolean enabled, double threshold, int minimum, Duration window, Duration maxHold) {
 
@@ -36,7 +35,7 @@ public record HoldBackRules(boolean enabled, double threshold, int minimum, Dura
         }
     }
 
-    /** Tells whether more leases lapsed than may. */
+    /** Returns whether the number of expired leases exceeds the thresholds. */
     boolean areUnusual(int lapsed, int of) {
         return enabled && lapsed >= minimum && lapsed > threshold * of;
     }

@@ -13,14 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Brings keep-alives, and questions how long a lease has to live, to the leader, whichever member they reach. They are
- * answered from the leader's memory after a {@link ReadBarrier}: when this replica shows what comes after the
- * keep-alive, and in it no claim of a later leader, then a later leader begins to judge after the keep-alive, and gives the
- * lease a full period from then. Without it, one that has been replaced and does not know would promise what the other does not
- * keep.
+ * Forwards keep-alives and TTL queries to the leader, from any member. The leader responds from memory after a
+ * {@link ReadBarrier}: if its replica is current as of after the keep-alive and shows no claim by a later leader, then
+ * any later leader takes over expiry after the keep-alive, and gives the lease a full TTL from then. Without the
+ * barrier, a deposed leader could confirm a renewal that its successor does not honor.
  *
- * <p>A keep-alive is eight bytes for each lease, its answer eight bytes for each lease that does not exist. A question is the
- * eight bytes of the lease, its answer eight bytes of nanoseconds, or none if there is no such lease.
+ * <p>A keep-alive is eight bytes per lease, its response eight bytes per unknown lease. A TTL query is the eight bytes
+ * of the lease, its response eight bytes of nanoseconds, or empty for an unknown lease.
  */
 final class KeepAliveRelay {
 
@@ -44,7 +43,7 @@ final class KeepAliveRelay {
         this.questions = new LeaderCall(peers, "lease/time-to-live", this::tellRemaining);
     }
 
-    /** Begins to answer the other members. */
+    /** Starts handling requests from other members. */
     void open() {
         keepAlives.open();
         questions.open();

@@ -14,8 +14,8 @@ import java.util.Collections;
 import java.util.HexFormat;
 
 /**
- * Key stores as files for the moment in which Atomix reads them: it takes paths and nothing else. They are owner-only,
- * encrypted with a password that exists in this process only, and removed on close.
+ * Temporary key store files for Atomix, which accepts only paths. They are owner-only, encrypted with a password that
+ * exists only in this process, and removed on close.
  */
 final class KeyStoreFiles implements AutoCloseable {
 
@@ -42,7 +42,7 @@ final class KeyStoreFiles implements AutoCloseable {
         return files;
     }
 
-    /** A process that was killed while it started left its keys. */
+    /** Removes the key files of a process that was killed during startup. */
     private static void removeLeft(Path directory) throws IOException {
         try (DirectoryStream<Path> left = Files.newDirectoryStream(directory, "{identity,trusted}*.p12")) {
             for (Path file : left) {

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that the leader answers from its memory, whichever member it is put to. An answer is a byte that says whether
- * the member leads, and then what it says. May be used by any thread.
+ * An RPC that any member forwards to the leader, which responds from memory. A response is one byte that says whether
+ * the responder is the leader, then the payload. Thread-safe.
  */
 final class LeaderCall {
 
@@ -31,25 +31,25 @@ final class LeaderCall {
     /**
      * How members reach one another.
      *
-     * @param communication carries questions
+     * @param communication carries requests
      * @param self this member
-     * @param leader who leads, as far as this member knows
+     * @param leader the leader, as far as this member knows
      * @param leads whether this member leads
      */
     record Peers(ClusterCommunicationService communication, MemberId self, Supplier<@Nullable MemberId> leader,
             BooleanSupplier leads) {}
 
     /**
-     * Makes a question.
+     * Creates an RPC.
      *
-     * @param subject names it; not of the form that Atomix gives its own, the name of the group before a hyphen
-     * @param answer what the leader says; when it fails, the member that asks is told that there is no leader
+     * @param subject its name; must differ from Atomix's own form, the group name followed by a hyphen
+     * @param answer the leader's handler; if it fails, the caller sees that as having no leader
      */
     LeaderCall(Peers peers, String subject, Function<byte[], CompletableFuture<byte[]>> answer) {
         this(peers, subject, DEFAULT_TIMEOUT, answer);
     }
 
-    /** Makes a question that takes the leader longer than the default, 3 s. */
+    /** Creates an RPC with a timeout other than the default, 3 s. */
     LeaderCall(Peers peers, String subject, Duration timeout, Function<byte[], CompletableFuture<byte[]>> answer) {
         this.peers = peers;
         this.subject = subject;
@@ -57,13 +57,13 @@ final class LeaderCall {
         this.answer = answer;
     }
 
-    /** Begins to answer the other members. */
+    /** Starts handling requests from other members. */
     void open() {
         var _ = peers.communication.<byte[], byte[]>subscribe(subject, Function.identity(), this::answer,
                 Function.identity());
     }
 
-    /** Asks the leader. Fails with {@link StoreUnavailableException} when there is none, or it does not answer. */
+    /** Calls the leader. Fails with {@link StoreUnavailableException} when there is none, or it does not respond. */
     CompletableFuture<byte[]> ask(byte[] question) {
         MemberId to = peers.leader.get();
         if (to == null) {

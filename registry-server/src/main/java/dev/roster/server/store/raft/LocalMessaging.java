@@ -13,10 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Messages of a member that is on its own, to itself. It opens no port: nobody else has anything to say to it, so nobody
- * can say anything.
- */
+/** In-process messaging for a standalone member. It opens no port, since no other member needs to reach it. */
 final class LocalMessaging implements ManagedMessagingService {
 
     private final Address self;

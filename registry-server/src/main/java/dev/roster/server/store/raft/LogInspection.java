@@ -10,12 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all files of the log before Atomix opens them, removes what a crash left half done, and refuses what only damage
- * explains.
+ * Checks all log segments before Atomix opens them: removes what a crash left incomplete, and rejects corruption.
  *
- * <p>Atomix 3.1.12 deletes every file after a damaged one when it opens the log, takes the entry before the first unreadable
- * one for the last, and can't start with a file that was made but never written. A last file without entries makes it
- * take the whole log for empty when it votes.
+ * <p>Atomix 3.1.12 deletes every segment after a corrupt one when it opens the log, treats the first unreadable entry
+ * as the end, and cannot start with a segment that was created but never written. An empty last segment makes it treat
+ * the entire log as empty when it votes.
  */
 final class LogInspection {
 
@@ -24,12 +23,11 @@ final class LogInspection {
     private LogInspection() {}
 
     /**
-     * Checks the log, and repairs its end where nothing acknowledged is lost by it. A log may end before the mark when a snapshot
-     * stands for what is missing: a crash in between leaves that behind when a log that ends before a leader's snapshot is begun
-     * anew.
+     * Checks the log, and repairs its tail if that loses nothing acknowledged. A log may end before the mark if a
+     * snapshot covers the gap: that results from a crash while a short log is being reset for a leader's snapshot.
      *
      * @param name prefix of the files
-     * @param covered the last entry that the snapshot stands for, 0 if there is none; the snapshot is checked by others
+     * @param covered the last entry in the snapshot, 0 if there is none; the snapshot is checked elsewhere
      * @throws MemberStartException if entries are missing
      */
     static void check(Path directory, String name, HighWaterMark mark, long covered) {
@@ -53,7 +51,7 @@ final class LogInspection {
         }
     }
 
-    /** A file that nothing was written to yet is made anew by Atomix when it needs one. */
+    /** Atomix recreates an unwritten segment when it needs one. */
     private static void dropUnwritten(List<SegmentFile> segments, HighWaterMark mark) {
         while (!segments.isEmpty()) {
             SegmentFile last = segments.getLast();

@@ -7,9 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * What the log does, for operators: syncs with their times, batches with their sizes, commands with their waits, snapshots.
- */
+/** Metrics of the log: sync times, batch sizes, command latencies and snapshots. */
 final class LogMetrics {
 
     private final Timer syncs;

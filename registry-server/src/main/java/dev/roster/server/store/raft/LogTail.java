@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogTail {
 
-    /** More than are ever under way. */
+    /** More than are ever in flight. */
     static final int MAX_ENTRIES = 1024;
 
     /** What followers that lag a little may need again; others read the files. */
@@ -40,7 +40,7 @@ final class LogTail {
         bytes += entry.size();
     }
 
-    /** Returns an entry, or null when only the files have it, or nobody has. */
+    /** Returns an entry, or null if it is only on disk or does not exist. */
     @Nullable
     Indexed<RaftLogEntry> find(long index) {
         Indexed<RaftLogEntry> entry = slots[slotOf(index)];

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * A member that an operator's command runs without the others, as if it were the whole cluster: on a copy of the data of one that
- * is stopped, to read all that it had, or on an empty directory, to begin a new cluster. It opens no port, and no lease ends by
- * it. Whoever calls sees to it that no other process uses the directories.
+ * A single-member cluster for an operator's command: it runs on a copy of a stopped member's data, to read all of it,
+ * or on an empty directory, to start a new cluster. It opens no port and expires no lease. The caller must ensure that
+ * no other process uses the directories.
  */
 public final class LoneMember implements AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class LoneMember implements AutoCloseable {
     /** How long one write may take. */
     private static final Duration WRITE_PATIENCE = Duration.ofMinutes(1);
 
-    /** Without them a member is one of the cluster that it is told of; {@code roster.conf} is Atomix's own list. */
+    /** Without these files a member uses the configured members; {@code roster.conf} is Atomix's own list. */
     private static final Set<String> LEFT_OUT = Set.of("members", "roster.conf", "abstains");
 
     private final AtomixReplicator replicator;
@@ -41,13 +41,13 @@ public final class LoneMember implements AutoCloseable {
     private final Origin origin;
 
     /**
-     * Whose data it is.
+     * The source of the data.
      *
-     * @param clusters its cluster, and those that this one was made from by force
+     * @param clusters its cluster, and those that this one was force-created from
      * @param member the member's name
      * @param members all members of its cluster, as far as it knew
-     * @param lastEntry when the last entry of its log was made, by the clock of whoever led; empty if it has none
-     * @param abstained whether it had lost its data once before and was still taking that of the others
+     * @param lastEntry the time of its last log entry, by the leader's clock; empty if it has none
+     * @param abstained whether it was still recovering from the others after losing its data
      */
     public record Origin(List<UUID> clusters, String member, List<String> members, Optional<Instant> lastEntry,
             boolean abstained) {}
@@ -59,8 +59,8 @@ public final class LoneMember implements AutoCloseable {
     }
 
     /**
-     * Runs a copy of a stopped member, and returns when it shows all that is in its log, committed or not: the others, who would
-     * know, are gone.
+     * Runs a copy of a stopped member, and returns when it has applied its entire log, committed or not: the other
+     * members, which would know, are gone.
      *
      * @param copy a directory that does not exist yet, on the same disk
      * @throws MemberStartException if there is no data, or it is damaged
@@ -107,7 +107,7 @@ public final class LoneMember implements AutoCloseable {
     /**
      * Begins a new cluster of one member in a directory that does not exist yet; returns when it can be written to.
      *
-     * @param origin whose data it is going to have
+     * @param origin the source of the data that it will get
      */
     public static LoneMember begin(Path directory, Origin origin) throws IOException {
         Path raft = Files.createDirectories(directory.resolve("raft"));
@@ -136,12 +136,10 @@ public final class LoneMember implements AutoCloseable {
         return started;
     }
 
-    /** Returns whose data it began with. */
     public Origin origin() {
         return origin;
     }
 
-    /** Returns what reads and writes its state. */
     public Replicator replicator() {
         return replicator;
     }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory in which one member keeps its state, the same member for ever. {@code member} says which member, and of
- * which data version its state may be; {@code raft} belongs to the log, the snapshots and the votes. Whoever starts the member sees to it that
- * no other process uses the directory.
+ * The data directory of one member, bound to it permanently. {@code member} records the member's name and the data
+ * version of its state; {@code raft} holds the log, the snapshots and the votes. The caller must ensure that no other
+ * process uses the directory.
  */
 final class MemberDirectory {
 
@@ -54,7 +54,6 @@ final class MemberDirectory {
         }
     }
 
-    /** Returns what the disk said. */
     static IOException causeOf(UncheckedIOException e) {
         return Objects.requireNonNull(e.getCause());
     }

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * The log as Atomix sees it. It must not cut it at its beginning: {@link SnapshotTaker} does that, and tells Atomix that there
- * is never anything to compact, so that it takes no snapshots of its own. It reads it through a {@link MemberLogReader}.
+ * The log as Atomix sees it. Atomix must not compact it: {@link SnapshotTaker} does that. The log always reports that
+ * there is nothing to compact, so that Atomix takes no snapshots of its own. Reads use a {@link MemberLogReader}.
  */
 final class MemberLog extends RaftLog {
 
@@ -34,7 +34,7 @@ final class MemberLog extends RaftLog {
     /** Atomix drops readers without closing them. */
     private final Set<MemberLogReader> readers = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** What readers have open, also those that were dropped: Atomix would keep a channel and 5 MB for each for good. */
+    /** Open file readers, including those of dropped readers: Atomix would leak a channel and 5 MB for each. */
     private final Set<SegmentedJournalReader<RaftLogEntry>> files = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private MemberLog(SegmentedJournal<RaftLogEntry> journal) {
@@ -63,7 +63,7 @@ final class MemberLog extends RaftLog {
 
     @Override
     public RaftLogReader openReader(long index, JournalReader.Mode mode) {
-        // It may take the place of one that is dropped now. A reader that still needs files opens them again.
+        // The new reader may replace one that Atomix drops. A reader that still needs files reopens them.
         readers.forEach(MemberLogReader::closeFiles);
         List.copyOf(files).forEach(this::closeFiles);
         MemberLogReader reader = new MemberLogReader(this, index);
@@ -71,7 +71,7 @@ final class MemberLog extends RaftLog {
         return reader;
     }
 
-    /** Opens the files at an index, to be given back. */
+    /** Opens a file reader at an index; the caller must close it through this log. */
     SegmentedJournalReader<RaftLogEntry> openFiles(long index) {
         SegmentedJournalReader<RaftLogEntry> opened = journal.openReader(index);
         files.add(opened);

@@ -9,16 +9,16 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log: what was appended a moment ago from memory, the rest from the files.
+ * Reads the log: recent entries from memory, the rest from the files.
  *
- * <p>The reader of Atomix 3.1.12 reads twice the largest entry, 5 MB, whenever it is asked whether there is more behind the
- * last entry, and it is asked for every entry, for every follower, and to apply it: milliseconds each. What it has read
- * ahead it keeps when the log is cut and written anew. Each file that it has read to the end it leaves open, with a buffer of
- * 5 MB, until that is deleted. It takes an empty file at the end for a follower that has nothing and
- * sends it a snapshot. Here files are opened only by a reader that is behind.
+ * <p>The reader of Atomix 3.1.12 reads twice the maximum entry size, 5 MB, whenever it checks for more after the last
+ * entry. That takes milliseconds, and happens for every entry, per follower and again to apply it. It keeps its
+ * read-ahead when the log is truncated and rewritten. It leaves each fully read segment open, with a 5 MB buffer, until
+ * the segment is deleted. An empty last segment makes a follower look empty, which triggers a snapshot. Here only a
+ * lagging reader opens files.
  *
- * <p>Positions are those of Atomix: {@link #getNextIndex} is never before the first entry of the log, nor more than one behind
- * its last; the current entry is the one before. Used by the Raft thread only.
+ * <p>Positions are as in Atomix: {@link #getNextIndex} is never before the first entry of the log, nor more than one
+ * past its last; the current entry is the one before. Used by the Raft thread only.
  */
 final class MemberLogReader extends RaftLogReader {
 
@@ -132,7 +132,7 @@ final class MemberLogReader extends RaftLogReader {
         return files;
     }
 
-    /** Gives back what it has open; it opens it again when it needs it. */
+    /** Closes the open files; they are reopened on demand. */
     void closeFiles() {
         if (files != null) {
             log.closeFiles(files);

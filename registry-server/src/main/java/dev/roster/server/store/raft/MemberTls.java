@@ -3,7 +3,7 @@ package dev.roster.server.store.raft;
 import java.security.KeyStore;
 
 /**
- * What a member shows the others and whom it believes. Members always authenticate each other, both ways.
+ * The key and trust stores for mutual TLS (mTLS) between members.
  *
  * @param identity holds the member's private key and certificate chain
  * @param password of the key in {@code identity}

@@ -5,22 +5,22 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of its program.
+ * The versions that a member reports.
  *
- * @param program the version of the program, null if it does not know it
- * @param knows the newest data that it can read
+ * @param program the program version, null if unknown
+ * @param knows the newest data version that it can read
  */
 public record MemberVersion(@Nullable String program, DataVersion knows) {
 
-    /** This program, whose own version nobody has told. */
+    /** This program, with its program version unknown. */
     public static final MemberVersion UNNAMED = new MemberVersion(null, DataVersion.NEWEST);
 
-    /** Returns lines: the number of the data version, then the program's. Those that later versions add are passed over. */
+    /** Encodes two lines: data version, then program version. Readers ignore lines that later versions add. */
     byte[] toBytes() {
         return (knows.number() + "\n" + (program == null ? "" : program) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns what another member says, which fails if it makes no sense. */
+    /** Decodes another member's report; fails if it is malformed. */
     static MemberVersion of(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         String program = lines.length > 1 ? lines[1] : "";

@@ -2,13 +2,13 @@ package dev.roster.server.store.raft;
 
 import java.util.regex.Pattern;
 
-/** One change of who takes part; one at a time (Raft dissertation §4.1). */
+/** A membership change; only one runs at a time (Raft dissertation §4.1). */
 public sealed interface MembershipChange {
 
     /** Returns the member that it is about. */
     String member();
 
-    /** Makes a member known that has no vote and takes the state from the leader. It may be started before or after. */
+    /** Adds a non-voting member that replicates from the leader. It may be started before or after. */
     record AddLearner(String member) implements MembershipChange {
         public AddLearner {
             checkName(member);
@@ -22,7 +22,7 @@ public sealed interface MembershipChange {
         }
     }
 
-    /** Takes a member out, with its vote. One that leads hands over first. */
+    /** Removes a member. A leader transfers leadership first. */
     record Remove(String member) implements MembershipChange {
         public Remove {
             checkName(member);

@@ -1,24 +1,23 @@
 package dev.roster.server.store.raft;
 
-/** A change of who takes part that can't be made now; nothing has changed. */
+/** A membership change was rejected; nothing has changed. */
 public final class MembershipRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    /** Why. */
     public enum Reason {
         /** There is no such member. */
         UNKNOWN_MEMBER,
         /** There is one of this name. */
         EXISTS,
-        /** It already has, or has not, what was asked for. */
+        /** The member is already in the requested state. */
         NOTHING_TO_DO,
         /** The learner lacks too much of the log. */
         NOT_CAUGHT_UP,
-        /** The members that answer would be no majority any more. */
+        /** The reachable members would no longer be a majority. */
         MAJORITY_AT_RISK,
-        /** The change before is not committed yet, or there is a new leader that has committed nothing. */
+        /** The previous change is not committed yet, or there is a new leader that has committed nothing. */
         BUSY,
         /** Another leader was elected, or none, before it could be made. */
         LEADER_CHANGED
@@ -29,7 +28,6 @@ public final class MembershipRefusedException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Returns why. */
     public Reason reason() {
         return reason;
     }

@@ -20,10 +20,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Brings changes of who takes part to the leader, whichever member is asked.
+ * Forwards membership changes to the leader, from any member.
  *
- * <p>A question is a byte for the kind of change and the name of the member. The answer is empty when it is made, else the
- * reason, a line feed and a text. To be asked to take over is a byte too, which says whether a full disk matters.
+ * <p>A request is one byte for the kind of change, then the member's name. The response is empty on success, else the
+ * reason, a line feed and a message. A take-over request is one byte, which says whether a full disk prevents it.
  */
 final class MembershipRelay {
 
@@ -41,10 +41,10 @@ final class MembershipRelay {
     private final BooleanSupplier hasRoom;
 
     /**
-     * Makes it.
+     * Creates the relay.
      *
      * @param membership used on the Raft thread
-     * @param takeOver has this member ask the leader for its office
+     * @param takeOver makes this member request leadership from the leader
      * @param hasRoom whether there is room on the disk of this member
      */
     MembershipRelay(LeaderCall.Peers peers, Membership membership, Executor raftThread,
@@ -60,7 +60,7 @@ final class MembershipRelay {
                         .handle(MembershipRelay::answer));
     }
 
-    /** Begins to answer the other members. */
+    /** Starts handling requests from other members. */
     void open() {
         call.open();
         var _ = peers.communication().<byte[], byte[]>subscribe(TAKE_OVER, Function.identity(),
@@ -77,9 +77,9 @@ final class MembershipRelay {
     /**
      * Has the leader make a change.
      *
-     * @return completed when it is committed; fails with {@link MembershipRefusedException} when it was not made, and with
-     *     {@link dev.roster.server.store.StoreException.StoreUnavailableException} when there is no leader, or it did not say in time what
-     *     became of it
+     * @return completed when it is committed; fails with {@link MembershipRefusedException} when it was not made, and
+     *     with {@link dev.roster.server.store.StoreException.StoreUnavailableException} when there is no leader, or it
+     *     did not respond in time
      */
     CompletableFuture<Void> change(MembershipChange change) {
         return call.ask(encode(change)).thenAccept(answer -> {
@@ -91,7 +91,7 @@ final class MembershipRelay {
         });
     }
 
-    /** Has a member add another that is not of its cluster yet, if it leads. What it answers does not matter: the other looks again. */
+    /** Asks a member to add this one as a learner, if it is the leader. The response is ignored: the caller polls. */
     static CompletableFuture<?> askToBeAdded(ClusterCommunicationService messages, UUID cluster, MemberId self,
             MemberId asked) {
         ClusterScope scope = new ClusterScope(messages);
@@ -132,9 +132,9 @@ final class MembershipRelay {
     }
 
     /**
-     * Has another voter lead that has room on its disk.
+     * Transfers leadership to a voter that has disk space.
      *
-     * @return tells whether one took over; it is false as well when this member doesn't lead
+     * @return whether one took over; also false if this member is not the leader
      */
     CompletableFuture<Boolean> handOver() {
         return CompletableFuture.completedFuture(membership)
@@ -143,9 +143,9 @@ final class MembershipRelay {
     }
 
     /**
-     * Has another voter lead, one that has room on its disk if there is any.
+     * Transfers leadership to another voter, preferably one that has disk space.
      *
-     * @return tells whether one took over
+     * @return whether one took over
      */
     CompletableFuture<Boolean> resign() {
         return handOver().thenComposeAsync(took -> {
@@ -169,7 +169,7 @@ final class MembershipRelay {
         return handOver(to, ALWAYS);
     }
 
-    /** Asks a voter to take over; it asks back for the office, so that all is committed before this member gives it up. */
+    /** Asks a voter to take over. It then requests leadership, so that all is committed before this one steps down. */
     private CompletableFuture<Void> handOver(MemberId to, byte condition) {
         return peers.communication().<byte[], byte[]>send(TAKE_OVER, new byte[]{condition}, Function.identity(),
                 Function.identity(), to, TIMEOUT).handle((done, error) -> {

@@ -8,21 +8,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member that has lost its data from voting until it has again what it may have acknowledged before.
+ * Keeps a member that has lost its data from voting until it has recovered everything it may have acknowledged.
  *
- * <p>Such a member counts as one of a majority for entries that it no longer has, and may have voted in terms that it no longer
- * knows. If it voted, a candidate could win that lacks those entries, and they would be lost. If what it has counted, a leader
- * that has been replaced by its vote and does not know could go on committing with its help. So it neither votes nor counts: it
- * takes entries, and says of itself that it has none.
+ * <p>Such a member was part of a quorum for entries that it no longer has, and may have voted in terms that it has
+ * forgotten. If it voted, a candidate without those entries could win, and they would be lost. If its log counted, a
+ * leader that its forgotten vote deposed could keep committing with its help. So it neither votes nor counts: it
+ * accepts entries, but reports that it has none.
  *
- * <p>It may do both again when an entry is committed that was made after it began to abstain: those who have that entry are a
- * majority without it. Each vote and entry for which it counted before needed one of them, too, who now knows of it or
- * refuses it; so the leader has all that was committed, and no other can be elected by the vote that was forgotten (Raft §5.4).
- * That an entry was committed does not tell when it was made, nor does its term. So this member proposes one itself, and
- * waits until it is applied here.
+ * <p>Recovery ends when an entry created after recovery began is committed: the members with that entry are a majority
+ * without this one. Every earlier vote or commit that counted this member also needed one of them, which now knows of
+ * it or rejects it; so the leader has all committed entries, and the forgotten vote cannot elect another (Raft §5.4).
+ * Neither an entry's commit nor its term shows when it was created, so this member proposes one itself and waits until
+ * it is applied locally.
  *
- * <p>The mark is a file, so that it outlives restarts. Used by the Raft thread, but for {@link #begin}, which comes before, and
- * {@link #isOn} and {@link #shownOwnEntry}.
+ * <p>A marker file persists the state across restarts. Used by the Raft thread, except for {@link #begin}, which runs
+ * earlier, {@link #isOn} and {@link #shownOwnEntry}.
  */
 final class NonVotingRecovery {
 
@@ -37,29 +37,29 @@ final class NonVotingRecovery {
         this.abstains = Files.exists(file);
     }
 
-    /** Takes the vote away. Durable when it returns. */
+    /** Suspends voting. Durable on return. */
     void begin() {
         MemberDirectory.writeSynced(file, new byte[0]);
         abstains = true;
         LOG.warn("This member has no data, and others have: it takes their state, and votes when it has all of it");
     }
 
-    /** Tells whether this member must not vote, and what it has does not count. */
+    /** Returns whether this member must neither vote nor count toward a quorum. */
     boolean isOn() {
         return abstains;
     }
 
-    /** Notes that an entry is applied here that this member has proposed since it began to abstain, or was started since. */
+    /** Records that an entry is applied locally which this member proposed since recovery began, or since a restart. */
     void shownOwnEntry() {
         hasOwnEntry = true;
     }
 
-    /** Tells whether what this member has lost can do no harm any more. */
+    /** Returns whether it is safe to vote again. */
     boolean mayEnd() {
         return hasOwnEntry;
     }
 
-    /** Gives the vote back. */
+    /** Resumes voting. */
     void end() {
         try {
             Files.deleteIfExists(file);

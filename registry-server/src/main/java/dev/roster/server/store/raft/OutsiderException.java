@@ -1,8 +1,8 @@
 package dev.roster.server.store.raft;
 
 /**
- * Why a member stops that is not one of the cluster. Has no stack trace: an operator has decided so, or has to, and nothing in the program
- * is to be looked for.
+ * The reason why a member stops that does not belong to the cluster. Has no stack trace: it calls for, or results from,
+ * an operator's decision and is not a bug.
  */
 public final class OutsiderException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -10,10 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Questions that members put to one another, whoever leads. What they mean is for others to say: here they are bytes under a
- * subject. May be used by any thread.
- */
+/** RPCs between members, regardless of leadership: opaque bytes under a subject. Thread-safe. */
 final class PeerCalls {
 
     /** Keeps subjects apart from those of the engine. */
@@ -27,13 +24,13 @@ final class PeerCalls {
         this.communication = communication;
     }
 
-    /** Begins to answer the other members. */
+    /** Registers the handler for a subject. */
     void answer(String subject, UnaryOperator<byte[]> answer, Executor executor) {
         var _ = communication.<byte[], byte[]>subscribe(PREFIX + subject, Function.identity(), answer,
                 Function.identity(), executor);
     }
 
-    /** Asks another member. Fails with {@link StoreUnavailableException} when it does not answer in time, or can't. */
+    /** Calls another member. Fails with {@link StoreUnavailableException} on an error or a timeout. */
     CompletableFuture<byte[]> ask(String member, String subject, byte[] question, Duration timeout) {
         return communication.<byte[], byte[]>send(PREFIX + subject, question, Function.identity(),
                 Function.identity(), MemberId.from(member), timeout).handle((answer, error) -> {

@@ -6,18 +6,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member tells another that asks: whether it has data, of which cluster, and what the other is to it.
+ * The status that a member reports to a peer.
  *
  * @param hasData whether it has entries or a snapshot
  * @param proposal the id that it would give to a new cluster
- * @param cluster the cluster that it is of, null while it has not joined one
- * @param configuration index of the entry with the list of members that it goes by; 0 for the list that it started with, and
- *     for one of which it does not know that it is committed: that one may be taken back
- * @param asker what the member that asks is by that list
+ * @param cluster its cluster id, null until it has joined one
+ * @param configuration log index of its current member list; 0 for the initial list, and for one that is not known to
+ *     be committed and may be rolled back
+ * @param asker the role of the requesting member in that list
  */
 record PeerStatus(boolean hasData, UUID proposal, @Nullable UUID cluster, long configuration, Role asker) {
 
-    /** What a member is by a list of members. */
+    /** The role of a member in a member list. */
     enum Role {
         UNKNOWN(0), LEARNER(1), VOTER(2);
 
@@ -46,9 +46,9 @@ record PeerStatus(boolean hasData, UUID proposal, @Nullable UUID cluster, long c
     }
 
     /**
-     * Reads what another member said.
+     * Decodes a peer's status.
      *
-     * @throws IllegalArgumentException if it is of another form
+     * @throws IllegalArgumentException if it has another format
      */
     static PeerStatus decode(byte[] said) {
         if (said.length != BYTES || said[0] != VERSION) {

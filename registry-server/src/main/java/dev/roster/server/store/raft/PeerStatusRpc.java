@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Asks other members how they stand, and answers them. Heard by all members, of whichever cluster. */
+/** Requests and serves the status of members. Not scoped to a cluster: members of any cluster respond. */
 final class PeerStatusRpc {
 
     static final String SUBJECT = "member/standing";
@@ -21,14 +21,14 @@ final class PeerStatusRpc {
         this.self = self;
     }
 
-    /** Begins to answer. */
+    /** Starts handling requests. */
     void open(Function<MemberId, PeerStatus> answer) {
         var _ = messages.<String, byte[]>subscribe(SUBJECT, bytes -> new String(bytes, StandardCharsets.UTF_8),
                 asker -> CompletableFuture.completedFuture(answer.apply(MemberId.from(asker)).encode()),
                 Function.identity());
     }
 
-    /** Asks another member; fails when it does not answer within a second. */
+    /** Requests a member's status; fails if it does not respond within a second. */
     CompletableFuture<PeerStatus> ask(MemberId other) {
         return messages.<String, PeerStatus>send(SUBJECT, self.id(), text -> text.getBytes(StandardCharsets.UTF_8),
                 PeerStatus::decode, other, TIMEOUT);

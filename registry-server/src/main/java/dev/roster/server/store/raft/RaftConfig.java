@@ -7,19 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member takes part in the cluster.
+ * The Raft settings of a member.
  *
  * @param member id of this member, one of {@code members}
- * @param members the members that the cluster starts with, at least one; alike on all of them
+ * @param members the members that the cluster starts with, at least one; identical on all of them
  * @param bindAddress address of the interface on which the others reach this member
  * @param directory where log, snapshots and votes are kept; used by one process at a time
  * @param electionTimeout how long a follower waits for its leader before it stands for election; it waits up to twice
  *     as long, at random
- * @param heartbeatInterval how often a leader speaks when it has nothing to say; well below the election timeout
+ * @param heartbeatInterval how often an idle leader sends heartbeats; well below the election timeout
  * @param commandTimeout how long a command may wait for its outcome before the caller is told that it is unknown
  * @param tls mutual TLS between members; null only on loopback
- * @param version what it says of its program
- * @param joinsByItself whether it has a cluster that does not know it take it in, instead of waiting for an admin
+ * @param version the versions that it reports
+ * @param joinsByItself whether it joins a cluster automatically, instead of waiting for an admin
  */
 public record RaftConfig(String member, List<MemberAddress> members, String bindAddress, Path directory,
         Duration electionTimeout, Duration heartbeatInterval, Duration commandTimeout, @Nullable MemberTls tls,
@@ -53,7 +53,7 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
                 false);
     }
 
-    /** Makes the configuration of a member of this program, which does not say its version. */
+    /** Creates a configuration without a program version. */
     public RaftConfig(String member, List<MemberAddress> members, String bindAddress, Path directory,
             Duration electionTimeout, Duration heartbeatInterval, Duration commandTimeout, @Nullable MemberTls tls) {
         this(member, members, bindAddress, directory, electionTimeout, heartbeatInterval, commandTimeout, tls,
@@ -71,7 +71,7 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
         return members.stream().filter(m -> m.id().equals(member)).findFirst().orElseThrow();
     }
 
-    /** Tells whether this member is the whole cluster, and stays so: where members join by themselves, others may come at any time. */
+    /** Returns whether this member is permanently the only one; with auto-join, others may join at any time. */
     boolean isStandalone() {
         return members.size() == 1 && !joinsByItself;
     }

@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets readers wait until this replica shows all that was acknowledged before they came. One round is under way at a time: it finds a
- * {@link ReadIndex}, and waits until that entry is applied here. Who comes meanwhile shares the next round, which begins as soon as
- * this one ends. A round that gets no index, or takes too long, waits for an entry of the log instead. May be used by any thread.
+ * Lets readers wait until this replica has applied everything acknowledged before they arrived. One round runs at a
+ * time: it obtains a {@link ReadIndex} and waits until that entry is applied locally. Readers that arrive meanwhile
+ * share the next round, which starts as soon as this one ends. A round that gets no index, or takes too long, falls
+ * back to proposing a log entry. Thread-safe.
  */
 final class ReadBarrier {
 
@@ -42,10 +43,10 @@ final class ReadBarrier {
     }
 
     /**
-     * Makes one that nobody waits for.
+     * Creates a barrier.
      *
      * @param logEntry completes when an entry that is proposed now is applied here
-     * @param completions runs what readers do next; takes tasks until this is closed
+     * @param completions runs the readers' continuations; takes tasks until this is closed
      */
     ReadBarrier(Supplier<CompletableFuture<Long>> readIndex, Supplier<CompletableFuture<Void>> logEntry,
             Executor completions) {
@@ -97,7 +98,7 @@ final class ReadBarrier {
         }
     }
 
-    /** Tells of a batch that this replica has applied. */
+    /** Records the index of a batch that this replica has applied. */
     synchronized void applied(long index) {
         applied = index;
         endIfApplied();
@@ -139,7 +140,7 @@ final class ReadBarrier {
         begin();
     }
 
-    /** Gives up a round whose answer was lost, or whose entry is not applied. To be called about ten times a second. */
+    /** Abandons a round whose response was lost or whose entry is not applied. Call about ten times a second. */
     void tick() {
         Round late;
         synchronized (this) {
@@ -150,7 +151,7 @@ final class ReadBarrier {
         }
     }
 
-    /** Leaves all readers to the log, which refuses them when it is closed. */
+    /** Makes all readers fall back to the log, which rejects them once it is closed. */
     void close() {
         synchronized (this) {
             closed = true;

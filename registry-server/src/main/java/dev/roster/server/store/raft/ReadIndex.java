@@ -12,17 +12,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an entry of the log behind which nothing was acknowledged, without writing to the log (Raft dissertation §6.4).
+ * Finds a log index that covers all acknowledged writes, without writing to the log (Raft dissertation §6.4).
  *
- * <p>A leader names the last batch that it has appended. That holds unless a later leader was elected before the question, and none was
- * if a majority of the voters is still in the leader's term after it. The member that asks tells its own term, so among three
- * members it is a majority with the leader. No clock is trusted. May be used by any thread.
+ * <p>The leader returns the last batch that it has appended. That is valid unless a later leader was elected before the
+ * request, which is ruled out if a majority of voters is still in the leader's term afterwards. The requester sends its
+ * own term, so among three members it forms a majority with the leader. No clock is trusted. Thread-safe.
  *
- * <p>A question is the eight bytes of a term and the name of the member. Each answer is eight bytes.
+ * <p>A request is the eight bytes of a term and the member's name. Each response is eight bytes.
  */
 final class ReadIndex {
 
-    /** In place of an index or a term that cannot be told. */
+    /** An index or a term that cannot be determined. */
     static final long UNKNOWN = -1;
 
     private static final String INDEX = "read/index";
@@ -37,14 +37,14 @@ final class ReadIndex {
     /** What this member knows at this moment. */
     interface State {
 
-        /** Returns who leads, or null. */
+        /** Returns the leader, or null. */
         @Nullable
         MemberId knownLeader();
 
         /** Returns the term, {@link #UNKNOWN} if this member may have forgotten a vote in a later one. */
         long vouchedTerm();
 
-        /** Tells whether a member has answered this leader lately: each question to a dead one would try a connection. */
+        /** Returns whether a member has responded to this leader recently: each call to a dead one tries to connect. */
         boolean isWorthAsking(MemberId member);
 
         /** Returns null unless this member leads, its list of members is committed, and it has appended a batch since both. */
@@ -53,7 +53,7 @@ final class ReadIndex {
     }
 
     /**
-     * How a leader stands.
+     * The state of a leader.
      *
      * @param lastBatch the index of the last batch in its log
      */
@@ -65,7 +65,7 @@ final class ReadIndex {
         this.messages = messages;
     }
 
-    /** Begins to answer the other members. */
+    /** Starts handling requests from other members. */
     void open() {
         var _ = messages.<byte[], Long>subscribe(TERM, Function.identity(),
                 _ -> CompletableFuture.completedFuture(state.vouchedTerm()), ReadIndex::encode);

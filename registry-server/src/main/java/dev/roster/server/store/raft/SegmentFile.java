@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * A file of the log as it is on disk, read without Atomix: a header of 64 bytes, then records of a length, a CRC-32 and an
- * entry, then zeros. The layout is that of {@code JournalSegmentDescriptor} and {@code FileChannelJournalSegmentWriter} of
- * Atomix 3.1.12, numbers big-endian.
+ * A log segment as it is on disk, read without Atomix: a header of 64 bytes, then records of a length, a CRC-32 and an
+ * entry, then zeros. The layout is that of {@code JournalSegmentDescriptor} and {@code FileChannelJournalSegmentWriter}
+ * of Atomix 3.1.12, numbers big-endian.
  */
 final class SegmentFile {
 
@@ -125,8 +125,8 @@ final class SegmentFile {
     }
 
     /**
-     * Tells whether a whole entry follows what can't be read after the last one. Then that was whole once too: a crash leaves
-     * an end that was never written, not a hole.
+     * Returns whether a valid entry follows the unreadable one. That means corruption: a crash leaves an unwritten
+     * tail, not a hole.
      */
     boolean hasEntryBeyondEnd() {
         if (bytes.limit() - end < RECORD_HEADER_BYTES) {
@@ -142,7 +142,7 @@ final class SegmentFile {
         return entryAt(records.get(Math.toIntExact(index - firstIndex()))).term();
     }
 
-    /** Returns when the last entry was made that has a time, by the clock of whoever led. */
+    /** Returns the time of the last timestamped entry, by the leader's clock. */
     Optional<Instant> lastTime() {
         return records.reversed().stream().map(this::entryAt).filter(TimestampedEntry.class::isInstance).findFirst()
                 .map(entry -> Instant.ofEpochMilli(((TimestampedEntry) entry).timestamp()));

@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether leases whose time is over may be ended, or so many are over at once that it waits: until enough of them are
- * kept alive again, an operator lets go, or the longest time is over.
+ * Suspends lease expiry when too many leases are overdue at once, until enough are renewed, an operator releases it, or
+ * the maximum duration has passed.
  *
- * <p>What counts is the number of leases that were ended within the window and that are overdue now, against all that there
- * would be. Once let go, it does not hold again before that share has become usual. Thread-safe.
+ * <p>It compares the leases that expired within the window or are overdue now with all leases, including those expired.
+ * After a release it does not activate again until that share is back to normal. Thread-safe.
  */
 final class SelfPreservation {
 
@@ -21,7 +21,7 @@ final class SelfPreservation {
         WATCHING, HOLDING, LET_GO
     }
 
-    /** Leases that were ended by one look; a look takes place ten times a second, which bounds how many there are. */
+    /** Leases expired by one check; checks run ten times a second, which bounds the number of records. */
     private record Ended(long nanos, int count) {}
 
     private final HoldBackRules rules;
@@ -34,16 +34,16 @@ final class SelfPreservation {
     private int overdue;
 
     /**
-     * Makes one that has seen nothing.
+     * Creates an inactive instance.
      *
-     * @param nanoTime a clock that never jumps
+     * @param nanoTime a monotonic clock
      */
     SelfPreservation(HoldBackRules rules, LongSupplier nanoTime) {
         this.rules = rules;
         this.nanoTime = nanoTime;
     }
 
-    /** Forgets all: a new leader gives every lease a full period, and what was before says nothing. */
+    /** Resets the state: a new leader gives every lease a full TTL, so earlier counts are meaningless. */
     synchronized void begin() {
         recent.clear();
         recentlyEnded = 0;
@@ -53,10 +53,10 @@ final class SelfPreservation {
     }
 
     /**
-     * Tells whether overdue leases may be ended now.
+     * Returns whether overdue leases may be expired now.
      *
-     * @param nowLeases leases that are not ending
-     * @param nowOverdue those of them whose time is over
+     * @param nowLeases leases that are not being revoked
+     * @param nowOverdue those of them that are past their deadline
      */
     synchronized boolean mayEnd(int nowLeases, int nowOverdue) {
         long now = nanoTime.getAsLong();
@@ -87,20 +87,20 @@ final class SelfPreservation {
         return phase != Phase.HOLDING;
     }
 
-    /** Notes that leases are being ended because their time was over; a number below 0 takes it back of as many. */
+    /** Records that leases are being expired; a negative count undoes as many. */
     synchronized void ended(int count) {
         recent.add(new Ended(nanoTime.getAsLong(), count));
         recentlyEnded += count;
     }
 
-    /** Lets go, if leases are held back: they are ended from the next look on, and so are those that follow them. */
+    /** Releases self-preservation, if active: overdue leases expire from the next check on, as do later ones. */
     synchronized void release() {
         if (phase == Phase.HOLDING) {
             letGo(Phase.LET_GO, "an operator released it");
         }
     }
 
-    /** Returns what the last look found. */
+    /** Returns the result of the last check. */
     synchronized ExpiryState state() {
         boolean held = phase == Phase.HOLDING;
         return new ExpiryState(leases, overdue, held,

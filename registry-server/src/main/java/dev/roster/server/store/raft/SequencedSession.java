@@ -6,23 +6,22 @@ import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A session whose number of the last request never goes back.
+ * A session whose request sequence number never decreases.
  *
- * <p>The Raft thread of Atomix 3.1.12 raises it when it takes a command, and the thread that applies raises it when it has the
- * result of one before, both by reading, comparing and writing a plain field. When the two meet, the older number stays:
- * the leader then keeps the next command for the one that it believes to be missing, the client waits for its answer, and
- * nothing moves until the session is given up.
+ * <p>In Atomix 3.1.12 the Raft thread raises it when it accepts a command, and the apply thread when an earlier one
+ * completes, both by an unsynchronized read-compare-write. In a race the older number wins: the leader then holds the
+ * next command back for one that it believes is missing, and the client hangs until the session is abandoned.
  *
- * <p>Thread-safe in this respect.
+ * <p>The sequence number is thread-safe here.
  */
 final class SequencedSession extends RaftSession {
 
     private final AtomicLong requestSequence = new AtomicLong();
 
     /**
-     * Makes a session that has not been opened.
+     * Creates an unopened session.
      *
-     * @param plain one that Atomix has made, with what this one is to have
+     * @param plain the session created by Atomix, whose settings are copied
      */
     @SuppressWarnings("NullAway") // the super class has its serializer from the service
     SequencedSession(RaftSession plain, RaftContext raft, ThreadContextFactory threads) {

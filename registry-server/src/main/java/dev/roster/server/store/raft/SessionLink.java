@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sessions of the Atomix client. They are used as an ordered pipe only: answers come from the local replica. */
+/** Sessions of the Atomix client. They are used as an ordered pipe only: results come from the local replica. */
 final class SessionLink implements LogLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionLink.class);

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Takes members out of a cluster from outside, one at a time. Each step looks at the cluster anew, so it may be interrupted and begun
- * again. No member goes unless all that stay answer and have a vote: they have to be a majority while they are restarted one by one.
+ * Scales a cluster down from outside, one member at a time. Each step rereads the cluster's state, so it can be
+ * interrupted and restarted. No member is removed unless all remaining ones are reachable voters: they must keep a
+ * quorum during a rolling restart.
  */
 public final class Shrinking {
 
@@ -21,36 +22,36 @@ public final class Shrinking {
     private final Consumer<String> progress;
     private final Set<String> begun = new HashSet<>();
 
-    /** What members can be asked. Answers are empty when a member gives none. */
+    /** The RPCs to members. A result is empty if the member does not respond. */
     public interface Calls {
 
         /** Tells whether the host of a member has an address. */
         boolean exists(MemberAddress member);
 
-        /** Asks a member that has data what another one, or itself, is to it. */
+        /** Asks a member that has data for the status of a member, which may be itself. */
         Optional<Standing> standing(MemberAddress asked, String member);
 
-        /** Asks a member for a change, which only the leader answers: why it refuses, or "" when it is made. */
+        /** Requests a change. Only the leader responds: with the reason for a rejection, or "" on success. */
         Optional<String> change(MemberAddress asked, UUID cluster, MembershipChange change);
 
-        /** Asks a member to finish its requests and take itself out: why it stays, or "" when it is out. */
+        /** Asks a member to drain and remove itself. Returns the reason for a rejection, or "" on success. */
         Optional<String> leave(MemberAddress member, UUID cluster);
     }
 
     /**
-     * What a member is by the list of the one that was asked.
+     * The status of a member in the responder's member list.
      *
-     * @param committed whether the list is known to be committed; the one with which a cluster began is not
+     * @param committed whether the list is known to be committed; a cluster's initial list is not
      */
     public record Standing(UUID cluster, boolean listed, boolean voter, boolean committed) {}
 
-    /** What came of a step. */
+    /** The result of a step. */
     public sealed interface Step {
 
-        /** None of those that go is a member. */
+        /** No member is left to remove. */
         record Done() implements Step {}
 
-        /** Nobody answers, and none of those that go has an address. */
+        /** No remaining member responds, and none of those to remove has an address. */
         record NoCluster() implements Step {}
 
         /** A member was taken out. */
@@ -61,11 +62,11 @@ public final class Shrinking {
     }
 
     /**
-     * Makes it.
+     * Creates a scale-down.
      *
      * @param staying at least one
-     * @param going may name some that are no members; the last goes first
-     * @param progress told of each change
+     * @param going the members to remove, last first; may include non-members
+     * @param progress notified of each change
      */
     public Shrinking(Calls calls, List<MemberAddress> staying, List<MemberAddress> going, Consumer<String> progress) {
         this.calls = calls;
@@ -104,7 +105,7 @@ public final class Shrinking {
         return remove(listed.getFirst(), listed, voters.getFirst().cluster());
     }
 
-    /** A removal that is not committed may be taken back. */
+    /** An uncommitted removal may be rolled back. */
     private boolean mayBeListed(MemberAddress member, List<MemberAddress> answering) {
         return answering.stream().anyMatch(asked -> calls.standing(asked, member.id())
                 .map(standing -> standing.listed() || (begun.contains(member.id()) && !standing.committed()))
@@ -112,14 +113,14 @@ public final class Shrinking {
     }
 
     private Step remove(MemberAddress member, List<MemberAddress> listed, UUID cluster) {
-        // By itself a leader might hand over to one that goes next.
+        // Left to itself, a leader might hand over to the member that is removed next.
         String successor = staying.getFirst().id();
         if (askLeader(listed, cluster, new MembershipChange.TransferLeadership(successor)).filter(String::isEmpty)
                 .isPresent()) {
             progress.accept(successor + " leads");
         }
         begun.add(member.id());
-        // One that is dead, or of the first version, does not leave by itself.
+        // A member that is dead, or runs the first version, cannot remove itself.
         String refusal = calls.leave(member, cluster)
                 .or(() -> askLeader(Stream.concat(staying.stream(), listed.stream()).toList(), cluster,
                         new MembershipChange.Remove(member.id())))

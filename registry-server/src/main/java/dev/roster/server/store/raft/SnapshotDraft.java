@@ -16,11 +16,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
 /**
- * A snapshot that is being written, piece after piece, to a file that gets its name when it is whole and on disk. The layout
- * is that of {@code FileSnapshot} of Atomix 3.1.12: a descriptor of 64 bytes, a length of 4 bytes, the content.
+ * A snapshot that is written in chunks to a temporary file, which is renamed once complete and synced. The layout is
+ * that of {@code FileSnapshot} of Atomix 3.1.12: a descriptor of 64 bytes, a length of 4 bytes, the content.
  *
- * <p>A {@code FileSnapshot} of Atomix can be written to only once: when it is opened again, as it is for each piece that a
- * leader sends, its buffer grows from 64 bytes anew and zeroes what was written before.
+ * <p>Atomix's {@code FileSnapshot} can be written only once: when it is reopened, as for each chunk from a leader, its
+ * buffer regrows from 64 bytes and zeroes the earlier content.
  *
  * <p>Used by one thread at a time.
  */

@@ -14,11 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the current snapshot from end to end before the member takes part, and sees that log and snapshot join.
+ * Reads the current snapshot in full before the member starts, and checks that there is no gap between snapshot and
+ * log.
  *
- * <p>Atomix 3.1.12 logs errors of a restore and goes on: with a damaged snapshot it serves old state, with a truncated or
- * missing one it serves none at all. The layout of the frame around our bytes is that of its {@code RaftServiceManager} and
- * {@code RaftServiceContext}.
+ * <p>Atomix 3.1.12 logs errors of a restore and goes on: with a damaged snapshot it serves old state, with a truncated
+ * or missing one it serves none at all. The layout of the frame around our bytes is that of its
+ * {@code RaftServiceManager} and {@code RaftServiceContext}.
  */
 final class SnapshotInspection {
 
@@ -46,7 +47,7 @@ final class SnapshotInspection {
         }
     }
 
-    /** Returns the last entry that a snapshot in a directory stands for by its name, 0 if there is none. */
+    /** Returns the last entry covered by a snapshot in a directory, judged by file name; 0 if there is none. */
     static long lastCovered(Path directory, String log) {
         Pattern name = Pattern.compile(Pattern.quote(log) + "-(\\d+)\\.snapshot");
         try (Stream<Path> files = Files.list(directory)) {
@@ -79,7 +80,7 @@ final class SnapshotInspection {
                 reader.skip(length);
             }
         } catch (RuntimeException | IOException e) {
-            // Whatever the bytes led to, an index out of bounds or a wrong name: the file is not what was written.
+            // Any failure, such as an index out of bounds or a wrong name, means that the file is corrupt.
             throw damaged(snapshot, e);
         }
     }

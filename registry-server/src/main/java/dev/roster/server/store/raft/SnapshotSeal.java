@@ -12,9 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A stream of bytes in a snapshot that is known to be whole when it has been read: a magic number, index and term of the last
- * entry that it stands for, frames of a length and bytes, an empty frame, and the count and CRC-32C of all bytes, index and
- * term included.
+ * A checksummed stream within a snapshot: a magic number, index and term of the last entry that it covers, frames of a
+ * length and bytes, an empty frame, and the count and CRC-32C of all bytes, index and term included.
  *
  * <p>Atomix 3.1.12 passes what it finds in a snapshot file to the state machine without a check.
  */
@@ -34,7 +33,7 @@ final class SnapshotSeal {
     }
 
     /**
-     * Returns a stream of sealed bytes. At its end the seal has been checked; whoever wants to know must read to the end.
+     * Returns a stream of sealed bytes. The seal is only verified by reading to the end.
      *
      * @throws CorruptStateException now or while reading, if a byte is missing or changed
      */
@@ -127,7 +126,7 @@ final class SnapshotSeal {
             update(crc, last);
         }
 
-        /** Returns the last entry that the snapshot stands for, true once the seal has been checked. */
+        /** Returns the last entry that the snapshot covers; reliable only once the seal is verified. */
         Boundary last() {
             return last;
         }

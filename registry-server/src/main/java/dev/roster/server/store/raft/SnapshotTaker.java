@@ -27,24 +27,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the state to a snapshot when the log has grown, while commands go on, and cuts off the log behind it.
+ * Writes a snapshot when the log has grown, without blocking commands, and then compacts the log.
  *
- * <p>Atomix 3.1.12 writes snapshots on the thread that applies the log, so that a large state stops all writes for seconds;
- * one that fails makes it never compact again; and under load it puts compaction off until the disk is nearly full. Here
- * that thread only notes what the state is ({@link StateImage} takes about a millisecond); another writes it. What fails
- * is tried again, and the log stays until it has worked.
+ * <p>Atomix 3.1.12 writes snapshots on the apply thread, so a large state blocks all writes for seconds; after one
+ * failure it never compacts again; and under load it defers compaction until the disk is nearly full. Here the apply
+ * thread only captures the state ({@link StateImage} takes about a millisecond); another thread writes it. Failures are
+ * retried, and the log is kept until a snapshot succeeds.
  *
- * <p>A snapshot is taken when the log behind the last one is as large as that snapshot, and 64 MiB at least: so the log on
- * disk is never much larger than the state, and each byte of log costs at most one byte of snapshot.
+ * <p>A snapshot is taken when the log since the last one is as large as that snapshot, and at least 64 MiB: so the log
+ * on disk is never much larger than the state, and each byte of log costs at most one byte of snapshot.
  */
 final class SnapshotTaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
-    /** Less log than this is quicker to apply again than it is worth a snapshot. */
+    /** A shorter log replays too quickly to justify a snapshot. */
     static final long MIN_LOG_BYTES = 4L * RaftNode.SEGMENT_BYTES;
 
-    /** Files of the log that stay before the snapshot, for members that were away a moment. */
+    /** Segments retained before the snapshot, for members that were briefly unreachable. */
     private static final int KEPT_SEGMENTS = 2;
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -85,7 +85,7 @@ final class SnapshotTaker {
         raft.getThreadContext().schedule(CHECK_INTERVAL, CHECK_INTERVAL, this::check);
     }
 
-    /** Begins no snapshot any more. One that is being written may be interrupted: then nothing has changed. */
+    /** Starts no more snapshots. One in progress may be interrupted, which changes nothing. */
     void stop() {
         stopped = true;
     }
@@ -101,7 +101,7 @@ final class SnapshotTaker {
                 var _ = take();
             }
         } catch (RuntimeException e) {
-            // An exception would end the schedule without a word, and the log would grow until the disk is full.
+            // An exception would silently cancel the schedule, and the log would grow until the disk is full.
             failed(e);
         }
     }
@@ -126,10 +126,10 @@ final class SnapshotTaker {
     }
 
     /**
-     * Takes a snapshot of what is applied now, or then, when another is being written: two of one entry would have one file. Must be
-     * called on the Raft thread.
+     * Takes a snapshot of the applied state, after the one in progress, if any: two snapshots of one entry would share
+     * a file. Must be called on the Raft thread.
      *
-     * @return completed once it is on disk and the log is cut; fails when it could not be written
+     * @return completed once it is on disk and the log is compacted; fails if it could not be written
      */
     CompletableFuture<Void> take() {
         if (busy) {
@@ -168,11 +168,11 @@ final class SnapshotTaker {
 
     private record Part(ByteBuffer header, StateImage image) {}
 
-    /** Runs on the thread that applies: all of it is the state at one entry. */
+    /** Runs on the apply thread, so that everything is captured at the same entry. */
     private Draft capture() {
         long index = raft.getLastApplied();
         if (raft.snapshots().isToBeInstalled(index)) {
-            // An image would lack them, and take the place of the snapshot that has them.
+            // An image would lack these entries, and replace the snapshot that has them.
             throw new IllegalStateException("entries up to " + index
                     + " count as applied, but they are in a snapshot that is installed with the entry after it");
         }

@@ -27,43 +27,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has new data refused before the state is too large for the heap, or for a snapshot, which may have 2 GiB: beyond, none could
- * be written any more, and the log would grow until the disk is full.
+ * Rejects new data before the state outgrows the heap or the 2 GiB limit of a snapshot. Beyond that no snapshot could
+ * be written, and the log would grow until the disk is full.
  *
- * <p>What makes room is taken: the end of leases, compaction, and transactions that delete. These put something as well, such as
- * an audit entry, or the version in whose place others go, for which there is a reserve.
+ * <p>Commands that free space are accepted: lease revocation, compaction, and transactions that delete. The latter also
+ * write, such as an audit entry or a version that displaces older ones; a reserve covers that.
  *
- * <p>The size is that of the state that is applied here; what waits to be applied comes on top. {@link #look} is called by one
- * thread, everything else by any.
+ * <p>The size is that of the locally applied state, excluding queued commands. {@link #look} is called by one thread;
+ * everything else is thread-safe.
  */
 final class StateQuota {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateQuota.class);
 
     /**
-     * Largest limit. What is left of 2 GiB is for the reserve, for history (128 MiB), for what is remembered of batches (64 MiB),
-     * and for the commands that wait in the queues of members (64 MiB each) when the limit is reached.
+     * Largest limit. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached batch outcomes (64
+     * MiB), and for the commands that wait in the queues of members (64 MiB each) when the limit is reached.
      */
     static final long MAX_BYTES = 1536L << 20;
 
     /** Least limit: a smaller one would be reached by what the server itself writes. */
     static final long MIN_BYTES = 1L << 20;
 
-    /** Largest limit by default. It leaves room to raise it when it is reached, so that what makes room can be set up. */
+    /** Maximum default limit. Leaves headroom to raise a limit that is reached, so that a cleanup can be set up. */
     static final long DEFAULT_BYTES = 1024L << 20;
 
-    /**
-     * The part of the heap that is no state: history (128 MiB), the server itself (50 MiB), and requests and commands under way.
-     */
+    /** Heap reserved for history (128 MiB), the server itself (50 MiB), and requests and commands in flight. */
     private static final long OTHER_BYTES = 256L << 20;
 
     /** The limit in a heap that is hardly larger than that. */
     private static final long LEAST_FITTING_BYTES = 16L << 20;
 
-    /** The part of the limit by which transactions that delete may go beyond it. */
+    /** Transactions that delete may exceed the limit by (limit / this). */
     private static final long RESERVE_PART = 16;
 
-    /** Somebody has to make room first. */
+    /** Long, because space must be freed first. */
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final LongSupplier stateBytes;
@@ -115,7 +113,7 @@ final class StateQuota {
         return limit;
     }
 
-    /** Says when the state has become full, and when there is a little more room again than that it comes and goes. */
+    /** Logs when the state becomes full and, with hysteresis, when it has room again. */
     void look() {
         long size = size();
         if (!full && size >= limit) {
@@ -140,7 +138,7 @@ final class StateQuota {
         };
     }
 
-    /** Returns what is told to whoever is refused. */
+    /** Returns the exception for a rejected command. */
     StateFullException refusal() {
         return new StateFullException(limit, RETRY);
     }

@@ -106,7 +106,7 @@ final class StoreService implements PrimitiveService {
     @Override
     public void close(SessionId sessionId) {}
 
-    /** Told of every batch that was applied here, whoever proposed it. */
+    /** Notified of every batch applied locally, regardless of its proposer. */
     @FunctionalInterface
     interface BatchListener {
 

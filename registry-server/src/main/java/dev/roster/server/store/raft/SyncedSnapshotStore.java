@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncedSnapshotStore extends SnapshotStore {
 
-    /** Ends the names of files that are not whole. */
+    /** Suffix of incomplete files. */
     private static final String DRAFT_SUFFIX = ".draft";
 
     /** A leader may send a snapshot of the very entry of which this member is writing one. */
@@ -66,8 +66,8 @@ final class SyncedSnapshotStore extends SnapshotStore {
     }
 
     /**
-     * Returns the newest snapshot. The thread that applies is not told of one that was made of this very state: when no entry
-     * has come since, Atomix would restore the state from it before the next one, which takes seconds for a large one.
+     * Returns the newest snapshot, but hides a locally taken one from the apply thread. If no entry has arrived since,
+     * Atomix would restore the state from it before the next entry, which takes seconds for a large state.
      */
     @Override
     public @Nullable Snapshot getCurrentSnapshot() {
@@ -78,7 +78,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
     }
 
     /**
-     * Tells whether the state lacks what the current snapshot stands for. Atomix 3.1.12 passes over the entries that a snapshot
+     * Returns whether the current snapshot has yet to be installed. Atomix 3.1.12 skips the entries that a snapshot
      * has, counts them as applied, and installs it with the entry after it, whenever that comes.
      *
      * @param lastApplied the last entry that counts as applied
@@ -89,7 +89,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
         return current != null && current.index() >= lastApplied && (made == null || made.index() != current.index());
     }
 
-    /** One of an entry that there is one of already has taken the place of its file, which Atomix would delete. */
+    /** Skips a second snapshot of the same entry: it has replaced the file of the first, which Atomix would delete. */
     @Override
     protected synchronized void completeSnapshot(Snapshot snapshot) {
         Snapshot current = super.getCurrentSnapshot();
@@ -162,12 +162,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
         return directory().resolve(storage.prefix() + "-" + index + ".snapshot");
     }
 
-    /**
-     * The last entry that a snapshot stands for.
-     *
-     * @param index its index
-     * @param term its term
-     */
+    /** The last entry that a snapshot covers. */
     record Boundary(long index, long term) {
         static final Boundary NONE = new Boundary(0, 0);
 

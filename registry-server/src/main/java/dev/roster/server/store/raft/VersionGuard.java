@@ -9,8 +9,8 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the member when the others have agreed on a data version that it does not know. One that it knows is noted in its
- * directory before anything of that version can be there, so that an older program does not even open it.
+ * Stops the member when the others have agreed on a data version that it does not support. A supported one is recorded
+ * in its directory before any data of that version is written, so that an older program does not even open it.
  */
 final class VersionGuard implements ApplyListener {
 

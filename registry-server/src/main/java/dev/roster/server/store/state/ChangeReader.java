@@ -10,22 +10,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads the history of some ranges, beside the thread that adds to it.
+ * Reads the history of some ranges, concurrently with the thread that appends to it.
  *
- * <p>There are two ways to the same result. Revision by revision looks at every change, which is best for a few revisions
- * and for ranges that hold most keys. By key looks at the versions of the keys that the ranges hold, which is best for a long
- * stretch and few keys: a thousand watches that resume after a pause would otherwise read all that happened a thousand
- * times. Which of them it is shows in nothing but the time it takes.
+ * <p>Two strategies give the same result. Scanning by revision visits every change, which suits few revisions and
+ * ranges that hold most keys. Scanning by key visits the versions of the keys in the ranges, which suits many revisions
+ * and few keys: otherwise a thousand watches that resume after a pause would each read the entire history.
  */
 final class ChangeReader {
 
-    /** Revisions that are looked at before it is checked that they are still kept. */
+    /** Revisions scanned between two checks for compaction. */
     private static final int READ_TOGETHER = 64;
 
-    /** From so many revisions on it is worth looking for their keys. */
+    /** Minimum number of revisions for which a scan by key is tried. */
     private static final int LONG_STRETCH = 256;
 
-    /** By key is given up after as many versions as this part of the revisions: what was done in vain is not much then. */
+    /** A scan by key gives up after (revisions / this) versions, which limits the wasted work. */
     private static final int VERSIONS_PER_REVISION = 4;
 
     private final Contents contents;
@@ -39,7 +38,7 @@ final class ChangeReader {
         this.sink = sink;
     }
 
-    /** Tells the changes after one revision and up to another. Returns the last revision looked at. */
+    /** Reports the changes after one revision and up to another. Returns the last revision scanned. */
     long read(long after, long end) {
         if (end - after >= LONG_STRETCH) {
             long[] revisions = new long[(int) Math.min((end - after) / VERSIONS_PER_REVISION, Integer.MAX_VALUE - 8)];
@@ -89,7 +88,7 @@ final class ChangeReader {
         return end;
     }
 
-    /** Looks at every revision. Returns the last, which is an earlier one if the sink wants no more. */
+    /** Scans every revision. Returns the last one scanned, which is before the end if the sink stops. */
     private long tellAll(long after, long end) {
         long looked = after;
         while (looked < end) {

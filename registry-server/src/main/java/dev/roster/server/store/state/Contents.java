@@ -15,18 +15,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica holds: keys with their versions, history and leases.
+ * The data of a replica: versioned keys, history and leases.
  *
- * <p>One thread, the engine's, writes; readers take no lock. A revision becomes visible by the volatile write of
- * {@link #revision}, after everything that belongs to it. Compaction has two steps: {@link #oldest} moves on at once, as a
- * pure function of the commands, and turns readers away; then {@link #prune} drops what nobody can ask for any more, a little
- * with each command and not while an image that is being written needs it. How far it has come shows nowhere in the state.
+ * <p>Only the engine's thread writes; readers take no lock. A revision becomes visible through the volatile write of
+ * {@link #revision}, after all of its changes. Compaction has two steps: {@link #oldest} advances immediately, as a
+ * pure function of the commands, and rejects older reads; then {@link #prune} frees unreachable versions, a few per
+ * command, except those that an image being written needs. Pruning progress is not part of the state.
  */
 final class Contents {
 
     /**
-     * Changes that are dropped per command at most, unless one revision has more: dropping is far cheaper than a command, so
-     * it keeps up with whatever made them, and a compaction of a long history does not stop the commands behind it.
+     * Maximum changes pruned per command, unless one revision has more. Pruning is far cheaper than a command, so it
+     * keeps up, and compacting a long history does not block later commands.
      */
     private static final int PRUNED_PER_COMMAND = 64;
 
@@ -64,17 +64,17 @@ final class Contents {
         return oldest;
     }
 
-    /** Returns the term of the leader that judges leases, 0 if none has begun to. */
+    /** Returns the term of the leader in charge of lease expiry, 0 if there has been none. */
     long judgingTerm() {
         return judgingTerm;
     }
 
-    /** Has a leader judge leases, whose term is not before the present one. */
+    /** Records the term of the leader in charge of lease expiry; it must not be before the current one. */
     void judgeIn(long term) {
         judgingTerm = term;
     }
 
-    /** Returns what all members have agreed to write at most. */
+    /** Returns the agreed data version. */
     DataVersion dataVersion() {
         return dataVersion;
     }
@@ -86,7 +86,7 @@ final class Contents {
         }
     }
 
-    /** Makes the next revision of these changes and shows it. */
+    /** Publishes these changes as the next revision. */
     void publish(Revision next, Version first) {
         for (Version change = first; change != null; change = change.next) {
             cost += HistoryLimits.costOf(change);
@@ -105,7 +105,7 @@ final class Contents {
         publishBytes();
     }
 
-    /** Returns about how many bytes of memory all of this takes, but for as much history as there may always be. */
+    /** Returns the estimated memory use in bytes, excluding history within its limit. */
     long bytes() {
         return publishedBytes + (long) leases.count() * Lease.MEMORY_BYTES;
     }
@@ -118,7 +118,7 @@ final class Contents {
         publishedBytes = keyBytes + Math.max(0, cost - costAtPruned - limits.bytes());
     }
 
-    /** Returns an equal value that is here already, so that contents that take the place of these share it, or the value. */
+    /** Returns the equal value already stored, if any, so that replacement contents share it; else the argument. */
     Value share(Key key, Value value) {
         KeyChain chain = keys.find(key);
         KeyValue known = chain == null ? null : chain.newest().current;
@@ -145,15 +145,15 @@ final class Contents {
         }
     }
 
-    /** Turns away readers and watches from before a revision, which is later than the oldest and not in the future. */
+    /** Rejects reads and watches before a revision, which must be after the oldest and not in the future. */
     void compact(Revision to) {
         costAtOldest = costAsOf(to.value());
         oldest = to;
     }
 
     /**
-     * Refuses a revision that is no longer kept. Called after a read, it vouches for what was read: the fences here and in
-     * {@link #prune} see to it that a reader who met something dropped meets the later {@link #oldest} too.
+     * Rejects a compacted revision. Called after a read, it validates the read: the fences here and in {@link #prune}
+     * ensure that a reader that saw pruned data also sees the newer {@link #oldest}.
      */
     void checkKept(Revision wanted) {
         checkKept(wanted.value());
@@ -167,7 +167,7 @@ final class Contents {
         }
     }
 
-    /** Tells whether a revision is kept. Called after a read it vouches for what was read, as {@link #checkKept} does. */
+    /** Returns whether a revision is retained. Called after a read it validates it, as {@link #checkKept} does. */
     boolean keeps(Revision wanted) {
         VarHandle.loadLoadFence();
         return oldest.value() <= wanted.value();
@@ -212,7 +212,7 @@ final class Contents {
         }
     }
 
-    /** Keeps what an image needs until it is written, or dropped by everybody. */
+    /** Retains what an image needs until it is written or garbage collected. */
     void pin(KeySpaceImage image) {
         pins.add(new WeakReference<>(image));
     }
@@ -231,12 +231,12 @@ final class Contents {
     }
 
     /**
-     * How much history is kept before the oldest revision is compacted away. A replica compacts by itself, as a pure function of
-     * the commands applied; so every replica of a cluster must have the same limits, and they must not change under a log that
-     * will be replayed.
+     * How much history is kept before the oldest revision is compacted away. A replica compacts by itself, as a pure
+     * function of the commands applied; so every replica of a cluster must have the same limits, and they must not
+     * change under a log that will be replayed.
      *
-     * @param revisions most revisions that may be gone back from the present one
-     * @param bytes most that the changes and the superseded values of these revisions may cost, as {@link #costOf} counts it
+     * @param revisions maximum number of revisions before the current one
+     * @param bytes maximum cost of the changes and superseded values of these revisions, as {@link #costOf} counts it
      */
     record HistoryLimits(long revisions, long bytes) {
 
@@ -247,8 +247,8 @@ final class Contents {
         static final long CHANGE_BYTES = 160;
 
         /**
-         * At 1,000 writes a second, which is a large cluster, more than three minutes: a client that reconnects, or a page that is
-         * read with a cursor, does not have to begin anew. The bytes are an eighth of a heap of 1 GiB.
+         * At 1,000 writes a second, which is a large cluster, more than three minutes: a client that reconnects, or a
+         * page that is read with a cursor, does not have to start over. The bytes are an eighth of a heap of 1 GiB.
          */
         static final HistoryLimits DEFAULT = new HistoryLimits(200_000, 128L * 1024 * 1024);
 

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What changed at each revision that is kept. Revisions are consecutive, so a revision is found by its number: in segments
- * of {@value #SEGMENT} revisions, listed in a directory that is copied when a segment is added or dropped.
+ * What changed at each revision that is kept. Revisions are consecutive, so a revision is found by its number: in
+ * segments of {@value #SEGMENT} revisions, listed in a directory that is copied when a segment is added or dropped.
  *
- * <p>One thread adds and drops. Others may read a revision once it was published (by {@link Contents}) and as long as it is
- * not dropped; what they find of a dropped one is null or worthless, so they check afterwards.
+ * <p>One thread adds and drops. Others may read a revision once it was published (by {@link Contents}) and as long as
+ * it is not dropped; reading a dropped one yields null or garbage, so they check afterwards.
  */
 final class History {
     private static final int SEGMENT = 1024;

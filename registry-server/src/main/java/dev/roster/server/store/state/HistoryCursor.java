@@ -7,10 +7,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A place in the history, which the dispatcher of {@link WatchHub} marks when a later revision concerns it. */
+/** A position in the history, which the dispatcher of {@link WatchHub} marks when a later revision affects it. */
 final class HistoryCursor implements ChangeCursor {
 
-    /** Revisions that are looked at before others have their turn on the thread. */
+    /** Revisions scanned before yielding the thread. */
     private static final int LOOKED_AT_PER_READ = 16_384;
 
     private static final long NONE = 0;
@@ -21,13 +21,14 @@ final class HistoryCursor implements ChangeCursor {
     private final Runnable wake;
 
     /**
-     * The first revision that may concern this cursor and was not looked at, or NONE. Set by the dispatcher and the reader. From the
-     * first it is where the cursor begins: the dispatcher, which knows of it before its first read, would otherwise note a later one.
+     * The first unread revision that may affect this cursor, or NONE. Set by the dispatcher and the reader. Starts at
+     * the cursor's beginning: the dispatcher sees the cursor before its first read, and would otherwise mark a later
+     * one.
      */
     private final AtomicLong pending;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** For the reader alone. */
+    /** Confined to the reader. */
     private Revision told;
 
     HistoryCursor(WatchHub hub, long id, RangeSet ranges, Revision after, Runnable wake) {
@@ -58,7 +59,7 @@ final class HistoryCursor implements ChangeCursor {
         }
     }
 
-    /** Passes over all that was dispatched, unless some of it concerns this cursor. Returns whether it did. */
+    /** Skips all dispatched revisions, unless one affects this cursor. Returns whether it skipped. */
     boolean skip() {
         long dispatched = hub.dispatched();
         if (isMarked()) {
@@ -74,8 +75,8 @@ final class HistoryCursor implements ChangeCursor {
 
     @Override
     public boolean read(long upTo, ChangeSink sink) {
-        // The order matters. Whatever was dispatched before the mark is taken has been marked; and every revision that was
-        // marked before is there afterwards. So having looked at all that is there, this cursor owes nothing but later marks.
+        // The order matters. Everything dispatched before the mark is taken has been marked, and every marked revision
+        // is visible afterwards. So once it has read all visible revisions, this cursor only has later marks to handle.
         long dispatched = hub.dispatched();
         long from = pending.getAndSet(NONE);
         Revision present = hub.machine().view().revision();

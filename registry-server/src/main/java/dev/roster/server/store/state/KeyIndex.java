@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys that have a version which is kept: in key order for ranges, and by hash for single keys, which among 100,000 keys
- * makes a lookup several times as fast for a sixth more memory. Nothing ever depends on the order of the hashes.
+ * All keys that have a version which is kept: in key order for ranges, and by hash for single keys, which among 100,000
+ * keys makes a lookup several times as fast for a sixth more memory. Nothing ever depends on the order of the hashes.
  *
- * <p>One thread changes it while any number read: a reader at a revision may or may not meet a key that is added meanwhile,
- * and sees no version of it either way.
+ * <p>One thread changes it while any number read: a reader at a revision may or may not see a key that is added
+ * meanwhile, and sees no version of it either way.
  */
 final class KeyIndex {
     private final ConcurrentNavigableMap<Key, KeyChain> ordered = new ConcurrentSkipListMap<>();

@@ -39,10 +39,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine: keys with versions, leases and a bounded history.
+ * The state machine: versioned keys, leases and a bounded history.
  *
- * <p>A command is checked wholly before it writes, so one that is refused changes nothing. No exception but a
- * {@link StoreException} comes from a sound replica; after any other the engine must not go on with it.
+ * <p>A command is fully validated before it writes, so a rejected one changes nothing. A healthy replica throws only
+ * {@link StoreException}; after any other exception the engine must stop using it.
  */
 final class KeySpace implements StateMachine {
     private final HistoryLimits limits;

@@ -14,18 +14,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents at one moment. It is written as the state at the oldest revision that was kept then, followed by the changes
- * since, so that each kept value is written once and the order of changes within a revision is not lost.
+ * The contents at one moment. It is written as the state at the oldest revision that was kept then, followed by the
+ * changes since, so that each kept value is written once and the order of changes within a revision is not lost.
  *
- * <p>Making one is cheap: nothing is copied but the list of leases. Later commands do not disturb it, for they only add
- * versions, which it passes over, and {@link Contents#prune} leaves alone what it needs until it is written.
+ * <p>Creating one is cheap: nothing is copied but the list of leases. Later commands do not disturb it, for they only
+ * add versions, which it skips, and {@link Contents#prune} leaves alone what it needs until it is written.
  */
 final class KeySpaceImage implements StateImage {
 
     /** "RSTI": Roster state image. */
     static final int MAGIC = 0x52535449;
 
-    /** Newest version of the records. An image is of the oldest that can say it. */
+    /** Newest record version. An image uses the oldest version that can represent it. */
     static final int FORMAT = 3;
 
     static final int BEGIN = 1;
@@ -36,10 +36,10 @@ final class KeySpaceImage implements StateImage {
     static final int DELETE = 6;
     static final int END = 7;
 
-    /** Of version 2. */
+    /** Since version 2. */
     static final int JUDGING_TERM = 8;
 
-    /** Of version 3. */
+    /** Since version 3. */
     static final int DATA_VERSION = 9;
 
     private final Contents contents;
@@ -68,7 +68,7 @@ final class KeySpaceImage implements StateImage {
         return oldest;
     }
 
-    /** Tells whether it needs nothing any more. */
+    /** Returns whether the image has been written, so that it no longer pins history. */
     boolean written() {
         return written;
     }

@@ -45,7 +45,7 @@ final class LeaseTable {
         /** Most leases hold one key or none: a set for one takes an eighth of the memory of a growing one. */
         private volatile Set<Key> keys = Set.of();
 
-        /** See {@link Lease#PUNCTUAL_PREFIX}. No part of the state, and no command depends on it. */
+        /** See {@link Lease#PUNCTUAL_PREFIX}. Not part of the state, and no command depends on it. */
         volatile boolean punctual;
 
         private Holding(Lease lease) {

@@ -41,7 +41,7 @@ public final class LocalReplicator implements Replicator {
     /** Most commands that wait to be applied: about a tenth of a second of work. */
     public static final int MAX_WAITING = 10_000;
 
-    /** When to try again after that. */
+    /** Retry delay when the queue is full. */
     private static final Duration RETRY_AFTER = Duration.ofMillis(100);
 
     private static final int TASKS_PER_RUN = 256;
@@ -53,7 +53,7 @@ public final class LocalReplicator implements Replicator {
     private final SerialTask worker;
     private volatile boolean closed;
 
-    /** For tasks alone. */
+    /** Confined to the worker. */
     private final Map<LeaseId, Instant> deadlines = new HashMap<>();
     private Instant time = Instant.MIN;
 
@@ -67,7 +67,7 @@ public final class LocalReplicator implements Replicator {
         this(StateMachine.empty(), executor, clock);
     }
 
-    /** Makes a replicator of a replica that nobody else applies to. */
+    /** Creates a replicator for a replica to which nothing else applies commands. */
     LocalReplicator(StateMachine machine, Executor executor, InstantSource clock) {
         this.machine = machine;
         this.clock = clock;
@@ -102,9 +102,9 @@ public final class LocalReplicator implements Replicator {
     }
 
     /**
-     * Ends the leases whose time is over.
+     * Expires overdue leases.
      *
-     * @return completed once they have ended, with their number
+     * @return completed with their number once they are revoked
      */
     public CompletableFuture<Integer> tick() {
         return submit(this::expire);
@@ -143,7 +143,7 @@ public final class LocalReplicator implements Replicator {
             } catch (StoreException refused) {
                 answer.completeExceptionally(refused);
             } catch (RuntimeException | Error failure) {
-                // The edge of the worker: nobody may wait for ever.
+                // Complete the future on any failure, so that the caller does not wait forever.
                 answer.completeExceptionally(failure);
                 throw failure;
             }
@@ -158,7 +158,7 @@ public final class LocalReplicator implements Replicator {
             return again;
         } finally {
             if (!sound) {
-                // Something else than a refusal came from the replica: it is not to be trusted any more.
+                // The replica threw something other than a rejection, so its state cannot be trusted.
                 closed = true;
                 failWaiting();
             }

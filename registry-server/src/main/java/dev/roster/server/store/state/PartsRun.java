@@ -12,16 +12,16 @@ import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Carries out a {@link CommitParts}: reads the parts, checks them wholly, then does all they say or nothing of it. */
+/** Executes a {@link CommitParts}: reads and validates all parts, then applies them atomically. */
 final class PartsRun {
     private static final String PARTS = "parts";
 
     private PartsRun() {}
 
     /**
-     * Carries the parts out.
+     * Executes the parts.
      *
-     * @throws InvalidCommandException if the parts are not as the command says; nothing was changed
+     * @throws InvalidCommandException if the parts do not match the command; nothing was changed
      */
     static TxnResult run(Contents contents, CommitParts command) {
         KeyRange staged = KeyRange.prefix(command.parts());

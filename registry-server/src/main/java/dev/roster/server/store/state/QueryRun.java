@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Carries a {@link KeyQuery} out in one pass, holding at most twice as many keys as are wanted. */
+/** Executes a {@link KeyQuery} in one pass, holding at most twice as many keys as are wanted. */
 final class QueryRun {
     private final KeyQuery query;
     private final @Nullable Comparator<KeyValue> order;
@@ -40,7 +40,7 @@ final class QueryRun {
         return run.end();
     }
 
-    /** Meets the keys in their order. */
+    /** Must be called in key order. */
     private void meet(KeyValue keyValue) {
         count++;
         if (query.detail() == KeyQuery.Detail.COUNT || !query.modified().contain(keyValue.modified())
@@ -71,7 +71,7 @@ final class QueryRun {
         return new KeysFound(keys, more, count);
     }
 
-    /** The sort is stable and the keys were met in their order, so those that are equal stay in it. */
+    /** The sort is stable and keys arrive in key order, so ties stay in key order. */
     private void sortAndCut(Comparator<KeyValue> comparator) {
         found.sort(comparator);
         if (found.size() > query.limit()) {

@@ -6,11 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the owners of all ranges that a key lies in, in O(log n + found): a treap ordered by the beginning of the range, in
- * which each node knows how far the ranges below it reach (an interval tree; Cormen et al., Introduction to Algorithms, 14.3).
+ * Finds the owners of all ranges that a key lies in, in O(log n + found): a treap ordered by the beginning of the
+ * range, in which each node knows how far the ranges below it reach (an interval tree; Cormen et al., Introduction to
+ * Algorithms, 14.3).
  *
- * <p>Nodes are immutable: a change copies the path to the root and puts a new root in place. So searching takes no lock and
- * meets either the index before a change or the one after. Changes lock each other out.
+ * <p>Nodes are immutable: a change copies the path to the root and puts a new root in place. So searching takes no lock
+ * and sees either the index before a change or the one after. Changes are mutually exclusive.
  *
  * @param <T> owner of a range
  */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Any number of ranges as ranges that do not overlap, in order: what a watch follows. Immutable. */
+/** An immutable set of sorted, disjoint ranges: the keys of a watch. */
 public final class RangeSet {
 
     /** Every key. */

@@ -109,7 +109,7 @@ public final class ReplicatedStore implements Store {
     /**
      * {@inheritDoc}
      *
-     * <p>The barrier comes first: whoever was told of the lease was told before.
+     * <p>The barrier comes first, so that a grant acknowledged before this call is visible.
      */
     @Override
     public CompletableFuture<Optional<LeaseStatus>> leaseStatus(LeaseId id) {
@@ -148,8 +148,8 @@ public final class ReplicatedStore implements Store {
     /**
      * {@inheritDoc}
      *
-     * <p>A replica that is behind passes a read barrier rather than waiting for the number: whoever has seen the revision was
-     * told of it before, so the barrier covers it, and a number that nobody can have seen is refused instead of waited for.
+     * <p>A lagging replica passes a read barrier instead of waiting for the revision. The barrier covers every revision
+     * that a client can have seen, so a higher one is rejected instead of awaited.
      */
     @Override
     public CompletableFuture<ReadView> viewNotBefore(Revision revision) {

@@ -33,8 +33,8 @@ public interface Replicator extends AutoCloseable {
     }
 
     /**
-     * Waits until this member's replica shows every command acknowledged to anybody before this call. All reads that wait
-     * at one moment share one round.
+     * Waits until this member's replica shows every command acknowledged to any client before this call. All reads that
+     * wait at one moment share one round.
      */
     CompletableFuture<Void> readBarrier();
 
@@ -49,7 +49,7 @@ public interface Replicator extends AutoCloseable {
     CompletableFuture<Optional<Duration>> timeToLive(LeaseId id);
 
     /**
-     * Agrees with all other members on a version of what is written.
+     * Agrees with all other members on a data version.
      *
      * @return as {@link dev.roster.server.store.Store#agreeOn}
      */

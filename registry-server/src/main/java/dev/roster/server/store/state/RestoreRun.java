@@ -38,7 +38,7 @@ final class RestoreRun {
     /**
      * Builds the contents; changes nothing.
      *
-     * @throws InvalidCommandException if there is something where nothing should be, or the parts are no whole backup
+     * @throws InvalidCommandException if the store must be empty and is not, or the parts are no valid backup
      */
     static Replacement run(Contents present, Restore command, HistoryLimits limits) {
         return new RestoreRun(present, command).run(limits);
@@ -81,7 +81,7 @@ final class RestoreRun {
         }
     }
 
-    /** Puts what is read into contents that nobody sees yet. */
+    /** Loads records into contents that are not visible yet. */
     record Loader(Contents contents, Contents present) implements BackupReader.Sink {
         @Override
         public void lease(LeaseId id, Duration ttl) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * is, nothing that the read may have needed was dropped meanwhile.
  */
 final class RevisionView implements ReadView {
-    /** Most revisions that are looked through for a change: beyond that, reading most ranges takes no longer. */
+    /** Maximum revisions scanned for a change: beyond that, rereading most ranges is no slower. */
     private static final long MAX_REVISIONS_LOOKED_AT = 8192;
 
     private final Contents contents;
@@ -132,7 +132,7 @@ final class RevisionView implements ReadView {
             Revision at = new Revision(version.revision);
             KeyEvent event = version.event();
             if (!contents.keeps(new Revision(version.revision - 1))) {
-                // What is older may be in memory yet, on this member and not on others.
+                // Older versions may still be in memory on this member, but not on others.
                 if (event.current() != null) {
                     sink.changed(at, List.of(new KeyEvent(key, event.current(), null)));
                 }

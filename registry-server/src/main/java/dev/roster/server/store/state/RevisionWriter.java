@@ -9,8 +9,8 @@ import dev.roster.server.store.state.KeyIndex.KeyChain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the changes of the next revision. They go into the contents at once, where readers at earlier revisions pass over
- * them, and are shown together by {@link #publish}. Nothing is undone: whoever writes has checked everything before.
+ * Collects the changes of the next revision. They enter the contents immediately, invisible to readers of earlier
+ * revisions, and become visible together on {@link #publish}. There is no rollback: callers validate first.
  */
 final class RevisionWriter {
     private final Contents contents;
@@ -52,7 +52,7 @@ final class RevisionWriter {
         return before;
     }
 
-    /** Deletes a key. Returns what was there before, null if nothing was, and then nothing has changed. */
+    /** Deletes a key. Returns its previous value, or null if it did not exist and nothing changed. */
     @Nullable
     KeyValue delete(KeyChain chain) {
         Version previous = chain.newest();
@@ -66,7 +66,7 @@ final class RevisionWriter {
         return before;
     }
 
-    /** Shows the changes as the next revision, if there are any. Returns the revision after that. */
+    /** Publishes the changes, if any, as the next revision. Returns the resulting revision. */
     Revision publish() {
         if (first == null) {
             return contents.revision();

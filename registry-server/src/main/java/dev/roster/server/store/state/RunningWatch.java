@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A watch: a place in the history, and a task that reads on from there when {@link WatchHub} or the beginning asks it to. */
+/** A watch: a history cursor, and a task that reads from it at the start and when {@link WatchHub} wakes it. */
 final class RunningWatch implements Watch {
 
-    /** Revisions that are told before other watches of the executor have their turn. */
+    /** Revisions delivered before yielding to other watches on the executor. */
     private static final int TOLD_PER_RUN = 128;
 
     private final HistoryCursor cursor;
@@ -38,7 +38,7 @@ final class RunningWatch implements Watch {
         this.cursor = new HistoryCursor(hub, id, ranges, after, task::wake);
     }
 
-    /** Begins to read, once it is in the index: what happens from now on will be marked. */
+    /** Starts reading. Call after the watch is in the index, so that all later changes are marked. */
     void begin() {
         task.wake();
     }

@@ -14,10 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Restores a backup as {@link RestoreRun} does, into a store that nobody else sees, and shows what that store then has.
+ * Restores a backup as {@link RestoreRun} does, into a private store, and reports that store's contents.
  *
- * <p>It runs beside a member that serves, so it is bounded: when the store has taken as many keys as there is room for, it is shown
- * and dropped, and the next keys go into a new one with the same leases. For one thread.
+ * <p>It runs inside a serving member, so its memory is bounded: when the store is full, it is reported and dropped, and
+ * the next keys go into a new one with the same leases. Not thread-safe.
  */
 public final class ScratchStore implements BackupReader.Sink {
     private final Revision revision;
@@ -35,12 +35,11 @@ public final class ScratchStore implements BackupReader.Sink {
     }
 
     /**
-     * Restores.
+     * Restores a backup.
      *
-     * @param header what the backup says of itself
-     * @param shown told what the restored store has: the leases by id, then the keys in their order
-     * @param room for so many bytes of keys and values at a time
-     * @throws dev.roster.server.store.CorruptStateException if it is no whole backup
+     * @param shown receives the restored leases by id, then the keys in order
+     * @param room maximum bytes of keys and values held at a time
+     * @throws dev.roster.server.store.CorruptStateException if the backup is incomplete or corrupt
      */
     public static void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown, long room)
             throws IOException {

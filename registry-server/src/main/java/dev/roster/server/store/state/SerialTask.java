@@ -19,9 +19,9 @@ final class SerialTask implements Runnable {
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
 
     /**
-     * Makes a task that sleeps.
+     * Creates an idle task.
      *
-     * @param body returns whether it wants to run again, which lets others of the executor go before
+     * @param body returns whether to run again, after yielding to other tasks of the executor
      */
     SerialTask(Executor executor, BooleanSupplier body) {
         this.executor = executor;
@@ -29,9 +29,9 @@ final class SerialTask implements Runnable {
     }
 
     /**
-     * Sees to it that the body runs, beginning later than now.
+     * Ensures that a run of the body starts after this call.
      *
-     * @return false if the executor takes no more work, so that it will not
+     * @return false if the executor rejects the task
      */
     boolean wake() {
         State before = state.getAndUpdate(present -> switch (present) {
@@ -51,7 +51,7 @@ final class SerialTask implements Runnable {
         }
     }
 
-    /** Called by the executor. What the body throws is the executor's to report; the task can be woken again. */
+    /** Called by the executor, which reports any exception of the body; the task can then be woken again. */
     @Override
     public void run() {
         state.set(State.RUNNING);

@@ -7,12 +7,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs many short tasks on few threads of an executor: a change that wakes a thousand watches does not start a thousand threads.
- * As long as tasks wait, one more worker is asked for. With virtual threads that one begins when a processor is free, so a task that
- * blocks holds up no other. Thread-safe.
+ * Runs many short tasks on few threads of an executor: a change that wakes a thousand watches does not start a thousand
+ * threads. As long as tasks wait, one more worker is requested. With virtual threads that one begins when a core is
+ * free, so a task that blocks holds up no other. Thread-safe.
  */
 final class SharedThreads implements Executor {
-    /** After so many tasks a worker ends, and other threads have their turn. */
+    /** A worker ends after this many tasks, to yield to other threads. */
     static final int TASKS_PER_WORKER = 32;
 
     private final Executor threads;

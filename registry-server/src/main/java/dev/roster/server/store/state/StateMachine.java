@@ -36,9 +36,8 @@ public interface StateMachine {
     /**
      * Applies a command.
      *
-     * @param time the time of the log entry: the clock of whoever led then, which may have jumped either way
-     * @return what it brought about
-     * @throws StoreException if the command was refused, in the same way on every replica; nothing was changed
+     * @param time the time of the log entry, from the clock of the leader then, which may have jumped either way
+     * @throws StoreException if the command was rejected, identically on every replica; nothing was changed
      */
     CommandResult apply(Instant time, Command command);
 
@@ -49,15 +48,14 @@ public interface StateMachine {
     ReadView viewAt(Revision revision);
 
     /**
-     * Looks at what was changed, revision by revision, on the caller's thread and without holding up the one that applies.
+     * Reads changes revision by revision, on the caller's thread and without blocking the apply thread.
      *
-     * @param after the revision to begin after
-     * @param most how many revisions to look at, 1 or more
-     * @param ranges which keys matter
-     * @param sink told of the wanted changes of each revision that has any
-     * @return the last revision looked at; {@code after} itself if there is none later
-     * @throws RevisionCompactedException if changes after {@code after} are no longer all kept, or while they are looked at
-     *     cease to be; what the sink was told is right all the same
+     * @param after the revision to start after
+     * @param most how many revisions to scan, 1 or more
+     * @param sink receives the matching changes of each revision that has any
+     * @return the last revision scanned; {@code after} itself if there is no later one
+     * @throws RevisionCompactedException if changes after {@code after} are compacted, before or during the scan; what
+     *     the sink has received is still correct
      */
     Revision readChanges(Revision after, int most, RangeSet ranges, ChangeSink sink);
 
@@ -74,29 +72,30 @@ public interface StateMachine {
     List<Lease> leases();
 
     /**
-     * Returns about how many bytes of memory the present keys, values and leases take, at no cost; in an image they take less.
-     * History, which is bounded, comes on top; what there is beyond its bound while an image is written is counted.
+     * Returns the estimated memory of the current keys, values and leases in bytes; cheap to call. An image needs less.
+     * History is excluded, except for what exceeds its limit while an image is being written.
      */
     long bytes();
 
-    /** Returns the term of the leader that judges leases, or did last, as {@link ExpireLeases} has it; 0 if none ever did. */
+    /** Returns the term of the last leader in charge of lease expiry, see {@link ExpireLeases}; 0 if none. */
     long judgingTerm();
 
-    /** Returns the newest version of what may be written: all members have agreed that they know it. */
+    /** Returns the agreed data version, the newest that may be written. */
     DataVersion dataVersion();
 
-    /** Adds a listener; it is told from the next command on. */
+    /** Adds a listener; it is notified from the next command on. */
     void addListener(ApplyListener listener);
 
     /**
-     * Returns an image of the whole state, which does not change when further commands are applied. Called by the engine's
-     * thread; the image may be written by another, once. What it needs stays in memory until it is written, or garbage.
+     * Returns an image of the whole state, which does not change when further commands are applied. Called by the
+     * engine's thread; the image may be written by another, once. What it needs stays in memory until it is written, or
+     * garbage collected.
      */
     StateImage image();
 
     /**
-     * Drops the history, but for what an image needs that is being written: for an engine that is about to replace the state and
-     * goes on with no other, so that there is memory for both.
+     * Drops the history, except what an image being written needs. Only for an engine that is about to replace the
+     * state and will not continue with the old one; frees memory to hold both.
      */
     void forgetHistory();
 

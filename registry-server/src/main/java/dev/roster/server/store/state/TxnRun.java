@@ -30,8 +30,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries a transaction out in two steps. {@link #plan} decides, against the state before it, which operations run, nested
- * transactions included, and checks all that may be refused. {@link #carryOut} then writes and cannot fail.
+ * Executes a transaction in two steps. {@link #plan} evaluates the compares, nested ones too, against the prior state
+ * and does all validation. {@link #carryOut} then writes and cannot fail.
  */
 final class TxnRun {
     private final Contents contents;
@@ -43,7 +43,7 @@ final class TxnRun {
     }
 
     /**
-     * Carries a transaction out.
+     * Executes a transaction.
      *
      * @throws InvalidCommandException if the operations that would run write a key more than once
      * @throws LeaseNotFoundException if one of them names a lease that does not exist
@@ -61,10 +61,10 @@ final class TxnRun {
     }
 
     /**
-     * Carries the transactions of parts out as one, or none of them, and deletes the parts.
+     * Executes the parts as one atomic transaction, and deletes them.
      *
-     * @param parts none does anything when its compares do not hold
-     * @param staged where the parts are; none of them may write there
+     * @param parts none has operations for failed compares
+     * @param staged the range of the staged parts; no part may write there
      */
     static TxnResult runParts(Contents contents, List<Txn> parts, KeyRange staged) {
         TxnRun run = new TxnRun(contents);
@@ -80,7 +80,7 @@ final class TxnRun {
         return new TxnResult(holds, List.of(), writer.publish());
     }
 
-    /** A transaction with what was decided for it and, in their order, for those nested in the list that runs. */
+    /** The chosen branch of a transaction, with the branches of its nested transactions in order. */
     private record Branch(boolean holds, List<Operation> operations, List<Branch> nested) {}
 
     private Branch plan(Txn txn) {
@@ -111,7 +111,7 @@ final class TxnRun {
         puts.add(key);
     }
 
-    /** What is kept is what is there before the transaction: no other operation writes the key. */
+    /** The kept value or lease is the one from before the transaction: no other operation writes the key. */
     private void planUpdate(UpdateKey update) {
         if (present(update.key()) == null) {
             throw new KeyNotFoundException(update.key());

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One change of one key, and a link of two lists: the older versions of the same key, and the other changes of the same
  * revision. Written by the thread that applies before the revision is published, apart from {@link #previous}, which
- * compaction cuts later: readers who may still follow it are turned away by the check that {@link RevisionView} makes.
+ * compaction cuts later: readers who may still follow it fail the check in {@link RevisionView}.
  */
 final class Version {
     final Key key;

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * All watches of one replica.
  *
- * <p>Applying a command costs watches nothing but waking the dispatcher, which runs on the executor: it reads the history from
- * where it stopped, looks up who follows the changed keys, and marks these watches with the first revision that concerns them.
- * A marked watch reads on by itself from there, at its own pace, from the same history. So nothing is queued or copied for
- * anybody, a slow watch delays only itself, and what it can fall behind by is bounded by what the history keeps. A watch that
- * nothing concerns does nothing: that it has missed nothing up to {@link #dispatched} follows from not being marked.
+ * <p>Applying a command only wakes the dispatcher, which runs on the executor: it reads the history from where it
+ * stopped, looks up the watches of the changed keys, and marks each with the first revision that affects it. A marked
+ * watch then reads the same history at its own pace. So nothing is queued or copied per watch, a slow watch delays only
+ * itself, and its lag is bounded by the retained history. An unaffected watch does no work: being unmarked proves that
+ * it has missed nothing up to {@link #dispatched}.
  */
 final class WatchHub implements ApplyListener {
 
-    /** After so many revisions the dispatcher lets others of the executor run. */
+    /** Revisions dispatched before yielding to other tasks of the executor. */
     private static final int REVISIONS_PER_RUN = 1024;
 
     private final StateMachine machine;
@@ -36,7 +36,7 @@ final class WatchHub implements ApplyListener {
     private final AtomicLong watches = new AtomicLong();
     private final SerialTask dispatcher;
 
-    /** Everybody who has to do with a revision up to this one is marked. Written by the dispatcher alone. */
+    /** All cursors affected by revisions up to this one are marked. Written only by the dispatcher. */
     private volatile long dispatched;
 
     WatchHub(StateMachine machine, Executor executor) {
@@ -91,7 +91,7 @@ final class WatchHub implements ApplyListener {
         return executor;
     }
 
-    /** Returns the revision up to which everybody concerned is marked. */
+    /** Returns the revision up to which all affected cursors are marked. */
     long dispatched() {
         return dispatched;
     }

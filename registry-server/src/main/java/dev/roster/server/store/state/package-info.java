@@ -1,9 +1,9 @@
 /**
- * How the store is kept: a pure state machine over an ordered key space with its history, its leases and its watches.
+ * The store's state: a pure state machine over an ordered key space with its history, its leases and its watches.
  *
- * <p>State changes only while a {@link dev.roster.server.store.Command} is applied, in the order of the log, with the time
- * that came with the log entry, so that every replica holds the same bytes. It reads no clock, draws no random number, starts
- * no thread and does no I/O. Engines implement {@link dev.roster.server.store.state.Replicator} and drive a
+ * <p>State changes only while a {@link dev.roster.server.store.Command} is applied, in the order of the log, with the
+ * time that came with the log entry, so that every replica holds the same bytes. It reads no clock, uses no randomness,
+ * starts no thread and does no I/O. Engines implement {@link dev.roster.server.store.state.Replicator} and drive a
  * {@link dev.roster.server.store.state.StateMachine}; features never see this package.
  */
 @NullMarked
