@@ -5,23 +5,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check of an instance.
+ * A health check of an instance.
  *
- * @param id which one
- * @param method how it is made
- * @param initial what holds before the first result
- * @param deregisterAfter how long it may be critical before the instance is removed, {@link #MIN_DEREGISTER_AFTER} at least;
- *     null means for ever
+ * @param id unique within the instance
+ * @param method how the check is run
+ * @param initial status before the first result
+ * @param deregisterAfter how long the check may be critical before the instance is removed, at least
+ *     {@link #MIN_DEREGISTER_AFTER}; null means never
  */
 public record Check(CheckId id, CheckMethod method, CheckStatus initial, @Nullable Duration deregisterAfter) {
 
-    /** Shortest time to be critical before an instance is removed, as in Consul: what is shorter is rather a TTL. */
+    /** Minimum {@code deregisterAfter}, as in Consul. For shorter times, use a TTL. */
     public static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
-    /** Longest such time. */
+    /** Maximum {@code deregisterAfter}. */
     public static final Duration MAX_DEREGISTER_AFTER = Duration.ofDays(365);
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}. */
     public Check {
         if (deregisterAfter != null && (deregisterAfter.compareTo(MIN_DEREGISTER_AFTER) < 0
                 || deregisterAfter.compareTo(MAX_DEREGISTER_AFTER) > 0)) {

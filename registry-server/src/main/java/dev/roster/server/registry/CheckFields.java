@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A check within the record of its instance: id, method, initial status, deregisterAfter, status, output, since. */
+/** Encodes a check inside an instance record: id, method, initial status, deregisterAfter, status, output, since. */
 final class CheckFields {
     private static final int REPORT = 0;
     private static final int TCP = 1;
@@ -23,7 +23,7 @@ final class CheckFields {
 
     private CheckFields() {}
 
-    /** Tells whether a member that knows records of instances to version 2 only can read a check by this method. */
+    /** Returns whether version 2 of the instance record can encode this check method. */
     static boolean isSaidByVersion2(CheckMethod method) {
         return switch (method) {
             case CheckMethod.Report _,CheckMethod.Tcp _ -> true;
@@ -32,7 +32,7 @@ final class CheckFields {
         };
     }
 
-    /** Tells whether a check has a method or headers of its own, which came with version 4. */
+    /** Returns whether a check has a custom HTTP method or headers, which need record version 4. */
     static boolean hasRequest(CheckMethod method) {
         return method instanceof CheckMethod.Http http && !http.request().equals(CheckRequest.PLAIN);
     }

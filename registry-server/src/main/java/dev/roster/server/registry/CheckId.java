@@ -12,7 +12,7 @@ import dev.roster.server.argument.NameForm;
 public record CheckId(String value) {
     private static final NameForm FORM = NameForm.of(".:_-", 128);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code check}. */
+    /** Rejects any other form with {@link InvalidArgumentException}, field {@code check}. */
     public CheckId {
         if (!FORM.accepts(value)) {
             throw new InvalidArgumentException("check", value,

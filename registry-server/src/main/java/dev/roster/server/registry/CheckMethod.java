@@ -5,20 +5,17 @@ import dev.roster.server.store.Command.GrantLease;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a check is made. A member calls the host of the instance and no other: whoever registers a check cannot have it call
- * anything else.
- */
+/** How a check is run. Members connect only to the instance's host, so a check cannot target another one. */
 public sealed interface CheckMethod {
 
     /**
-     * The instance reports, and is taken to be critical when it has not done so for some time.
+     * A TTL check: the instance reports its own status and turns critical if no report arrives in time.
      *
-     * @param ttl for how long a report holds, {@link GrantLease#MIN_TTL} to {@link GrantLease#MAX_TTL}
+     * @param ttl how long a report is valid, {@link GrantLease#MIN_TTL} to {@link GrantLease#MAX_TTL}
      */
     record Report(Duration ttl) implements CheckMethod {
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Report {
             if (ttl.compareTo(GrantLease.MIN_TTL) < 0 || ttl.compareTo(GrantLease.MAX_TTL) > 0) {
                 throw new InvalidArgumentException("checks.ttl", ttl, GrantLease.MIN_TTL + " (1 second) to "
@@ -27,30 +24,29 @@ public sealed interface CheckMethod {
         }
     }
 
-    /** A member calls the instance. */
+    /** An active check: a member probes the instance. */
     sealed interface Call extends CheckMethod {
 
-        /** Returns which port it calls, null for the main one. */
+        /** Returns the port to probe, null for the main one. */
         @Nullable
         Integer port();
 
-        /** Returns how it makes sure whom it speaks to, null if it does not use TLS. */
+        /** Returns the TLS settings, null without TLS. */
         @Nullable
         CheckTls tls();
 
-        /** Returns when it calls. */
         Schedule schedule();
     }
 
     /**
-     * A member connects to a port of the instance; all is well when it can.
+     * A TCP check, which passes if the connection succeeds.
      *
      * @param port which port, 1 to 65535; null for the main one
-     * @param schedule when, and what to make of the results
+     * @param schedule interval, timeout and thresholds
      */
     record Tcp(@Nullable Integer port, Schedule schedule) implements Call {
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Tcp {
             checkPort("checks.tcp.port", port);
         }
@@ -62,14 +58,13 @@ public sealed interface CheckMethod {
     }
 
     /**
-     * A member asks the instance by HTTP/1.1. Status 200 to 299 passes, 429 is a warning, all others are critical; redirects
-     * are not followed.
+     * An HTTP/1.1 check. Status 200 to 299 passes, 429 is a warning, all others are critical; redirects are not
+     * followed.
      *
-     * @param path what to ask for, with its query: begins with a slash, 1 to {@value #MAX_PATH_CHARACTERS} visible ASCII
-     *     characters
+     * @param path path and query: begins with a slash, 1 to {@value #MAX_PATH_CHARACTERS} visible ASCII characters
      * @param port which port, 1 to 65535; null for the main one
-     * @param tls how it makes sure whom it speaks to, null without TLS
-     * @param schedule when, and what to make of the results
+     * @param tls TLS settings, null without TLS
+     * @param schedule interval, timeout and thresholds
      * @param request method and headers
      */
     record Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule,
@@ -78,7 +73,7 @@ public sealed interface CheckMethod {
         /** Longest path. */
         public static final int MAX_PATH_CHARACTERS = 512;
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Http {
             boolean visible = path.chars().allMatch(c -> c > ' ' && c < 0x7F && c != '#');
             if (!path.startsWith("/") || path.length() > MAX_PATH_CHARACTERS || !visible) {
@@ -88,28 +83,28 @@ public sealed interface CheckMethod {
             checkPort("checks.http.port", port);
         }
 
-        /** Makes a check by a plain GET. */
+        /** Creates a check that sends a plain GET. */
         public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) {
             this(path, port, tls, schedule, CheckRequest.PLAIN);
         }
     }
 
     /**
-     * A member asks the instance by {@code grpc.health.v1.Health/Check} (gRPC Health Checking Protocol). {@code SERVING} passes,
-     * everything else is critical.
+     * A gRPC check that calls {@code grpc.health.v1.Health/Check} (gRPC Health Checking Protocol). {@code SERVING}
+     * passes, everything else is critical.
      *
-     * @param service which service of the server is asked for, to {@value #MAX_SERVICE_CHARACTERS} visible ASCII characters;
-     *     empty for the server as a whole
+     * @param service the gRPC service name, up to {@value #MAX_SERVICE_CHARACTERS} visible ASCII characters; empty for
+     *     the server as a whole
      * @param port which port, 1 to 65535; null for the main one
-     * @param tls how it makes sure whom it speaks to, null without TLS
-     * @param schedule when, and what to make of the results
+     * @param tls TLS settings, null without TLS
+     * @param schedule interval, timeout and thresholds
      */
     record Grpc(String service, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) implements Call {
 
         /** Longest name of a service. */
         public static final int MAX_SERVICE_CHARACTERS = 256;
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Grpc {
             boolean visible = service.chars().allMatch(c -> c > ' ' && c < 0x7F);
             if (service.length() > MAX_SERVICE_CHARACTERS || !visible) {
@@ -121,32 +116,31 @@ public sealed interface CheckMethod {
     }
 
     /**
-     * When a member makes a check, and how many results it takes to change the status.
+     * The timing of an active check, and how many results it takes to change the status.
      *
-     * @param interval from one to the next, 1 s to 1 hour
-     * @param timeout how long one may take, 100 ms to the interval
+     * @param interval time between probes, 1 s to 1 hour
+     * @param timeout limit for one probe, 100 ms to the interval
      * @param successes how many must pass in a row before the check does, 1 to {@value #MAX_IN_A_ROW}
      * @param failures how many must fail in a row before the check is critical, 1 to {@value #MAX_IN_A_ROW}
      */
     record Schedule(Duration interval, Duration timeout, int successes, int failures) {
 
-        /** Interval of a check that does not say. */
         public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
-        /** Longest time out of a check that does not say; it is never longer than the interval. */
+        /** The default timeout, capped at the interval. */
         public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
-        /** Failures in a row of a check that does not say: a single one may be a pause of the garbage collector. */
+        /** The default failure threshold. A single failure may be just a GC pause. */
         public static final int DEFAULT_FAILURES = 2;
 
-        /** Most results in a row that may be asked for. */
+        /** Upper limit for both thresholds. */
         public static final int MAX_IN_A_ROW = 10;
 
         private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
         private static final Duration MAX_INTERVAL = Duration.ofHours(1);
         private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Schedule {
             if (interval.compareTo(MIN_INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
                 throw new InvalidArgumentException("checks.interval", interval,

@@ -10,15 +10,16 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * How a check by HTTP asks. It has no body and no method that replaces or deletes: members send it from inside the network, for anybody
- * who may register. Values of headers may be credentials, so they are in no answer, error or log.
+ * The request of an HTTP check. It has no body and no method that replaces or deletes, because members send it from
+ * inside the network for any client that may register. Header values may be credentials, so they never appear in
+ * responses, errors or logs.
  *
  * @param method GET, HEAD, OPTIONS or POST
- * @param headers values by name, in the order of the names; to {@value #MAX_CHARACTERS} characters as they are sent
+ * @param headers values sorted by name; up to {@value #MAX_CHARACTERS} characters on the wire
  */
 public record CheckRequest(String method, Map<String, List<String>> headers) {
 
-    /** What most servers accept of all headers together. */
+    /** The total header size that most servers accept. */
     public static final int MAX_CHARACTERS = 8192;
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "OPTIONS", "POST");
@@ -31,7 +32,7 @@ public record CheckRequest(String method, Map<String, List<String>> headers) {
     /** GET without further headers. */
     public static final CheckRequest PLAIN = new CheckRequest("GET", Map.of());
 
-    /** Refuses what cannot be sent with {@link InvalidArgumentException}. Drops headers without a value. */
+    /** Rejects an invalid request with {@link InvalidArgumentException}. Drops headers without a value. */
     public CheckRequest {
         if (!METHODS.contains(method)) {
             throw new InvalidArgumentException("checks.http.method", method, "one of " + String.join(", ", METHODS));

@@ -3,13 +3,13 @@ package dev.roster.server.registry;
 import java.time.Instant;
 
 /**
- * A check and what came of it last.
+ * A check and its latest result.
  *
  * @param check the check
- * @param status what came of it
- * @param output what was said of this status, to {@value #MAX_OUTPUT_CHARACTERS} characters; longer ones are cut. Is never empty
- *     when the check does not pass, but in records of older versions
- * @param since since when it has this status, by the clock of the member that noted it
+ * @param status the latest status
+ * @param output the reason for the status, truncated to {@value #MAX_OUTPUT_CHARACTERS} characters. Never empty for a
+ *     check that is not passing, except in records of older versions
+ * @param since when the status last changed, by the clock of the member that recorded it
  */
 public record CheckState(Check check, CheckStatus status, String output, Instant since) {
 
@@ -20,18 +20,18 @@ public record CheckState(Check check, CheckStatus status, String output, Instant
         output = cut(output);
     }
 
-    /** Returns how a check is before its first result. */
+    /** Returns the state before the first result. */
     static CheckState initial(Check check, Instant now) {
         String why = check.method() instanceof CheckMethod.Report ? "no report yet" : "has not passed yet";
         return new CheckState(check, check.initial(), check.initial() == CheckStatus.PASSING ? "" : why, now);
     }
 
-    /** Returns the same after another result. */
+    /** Returns a copy with a new result. */
     CheckState changed(CheckStatus to, String said, Instant now) {
         return new CheckState(check, to, said, to == status ? since : now);
     }
 
-    /** Tells whether a result says something else: another status, or another reason for one that needs a reason. */
+    /** Returns whether a result differs in status, or in output if it is not passing. */
     boolean isChangedBy(CheckStatus to, String said) {
         return to != status || (to != CheckStatus.PASSING && !cut(said).equals(output));
     }

@@ -1,10 +1,10 @@
 package dev.roster.server.registry;
 
-/** What came of a check; the later, the worse. */
+/** The result of a check, in order of increasing severity. */
 public enum CheckStatus {
-    /** All is well. */
+    /** The instance is healthy. */
     PASSING,
-    /** The instance can be called, but something is not as it should be. */
+    /** The instance can take traffic but is degraded. */
     WARNING,
     /** The instance cannot do its work. */
     CRITICAL

@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member makes sure by TLS (1.2 or newer) that it speaks to the instance.
+ * TLS settings of a check (TLS 1.2 or newer).
  *
- * @param trust whom it believes
- * @param serverName the name that it asks for (SNI) and that the certificate must be for: a DNS name, 1 to 253 characters;
- *     null for the host of the instance
+ * @param trust which certificate authorities are trusted
+ * @param serverName the name for SNI and hostname verification: a DNS name, 1 to 253 characters; null for the
+ *     instance's host
  */
 public record CheckTls(Trust trust, @Nullable String serverName) {
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}. */
     public CheckTls {
         if (serverName != null) {
             checkServerName(serverName);
@@ -31,15 +31,15 @@ public record CheckTls(Trust trust, @Nullable String serverName) {
         }
     }
 
-    /** Tells whether it makes sure at all. */
+    /** Returns whether the certificate is verified. */
     public boolean isVerified() {
         return !(trust instanceof Nobody);
     }
 
-    /** Whom a member believes. */
+    /** The trust anchors of a check. */
     public sealed interface Trust {}
 
-    /** The authorities that the member's Java believes. */
+    /** The default trust store of the member's JVM. */
     public record SystemAuthorities() implements Trust {}
 
     /**
@@ -50,15 +50,15 @@ public record CheckTls(Trust trust, @Nullable String serverName) {
      */
     public record Authorities(String pem) implements Trust {
 
-        /** Longest text: it is kept with every instance. */
+        /** Maximum PEM length; it is stored with every instance. */
         public static final int MAX_CHARACTERS = 8192;
 
-        /** Most certificates: one, and the next while it is being replaced, each with one between. */
+        /** Allows a CA and its successor during rotation, each with an intermediate. */
         public static final int MAX_CERTIFICATES = 4;
 
         private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
 
-        /** Refuses what is too long, or no PEM, with {@link InvalidArgumentException}. */
+        /** Rejects text that is too long or not PEM with {@link InvalidArgumentException}. */
         public Authorities {
             if (pem.length() > MAX_CHARACTERS || !pem.contains(BEGIN)) {
                 throw refused(pem);
@@ -66,9 +66,9 @@ public record CheckTls(Trust trust, @Nullable String serverName) {
         }
 
         /**
-         * Takes certificates that somebody names.
+         * Parses and validates user-supplied certificates.
          *
-         * @throws InvalidArgumentException if it is anything else than the right number of certificates
+         * @throws InvalidArgumentException if the text is not an allowed number of certificates
          */
         public static Authorities parse(String pem) {
             Authorities authorities = new Authorities(pem);
@@ -96,6 +96,6 @@ public record CheckTls(Trust trust, @Nullable String serverName) {
         }
     }
 
-    /** Nobody is asked: whoever answers is believed. Only where the operator of the cluster allows it. */
+    /** Skips certificate verification. The cluster's operator must allow this. */
     public record Nobody() implements Trust {}
 }

@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What Consul's clients are told of an instance of any origin, alike by HTTP and by DNS. Roster keeps no nodes: the node of an instance is
- * named after its host, unless the registration has declared one.
+ * Consul's view of an instance of any origin, shared by HTTP and DNS. Roster has no nodes: an instance's node is named
+ * after its host, unless the registration declared one.
  */
 public final class ConsulTraits {
-    /** The protocol of the origins that have the following details. */
+    /** The origin protocol whose details use the keys below. */
     public static final String PROTOCOL = "consul";
 
     public static final String NODE = "node";
@@ -32,7 +32,7 @@ public final class ConsulTraits {
         return ForeignNames.fold(host.replace(ipv4 ? '.' : ':', '-'));
     }
 
-    /** Returns the hosts after which a node may be named. */
+    /** Returns the hosts that could map to this node name. */
     public static List<String> hostsOf(String node) {
         return Stream.of(node, node.replace('-', '.'), node.replace('-', ':')).distinct().toList();
     }
@@ -84,7 +84,7 @@ public final class ConsulTraits {
         return origin == null ? Map.of() : origin.details();
     }
 
-    /** Returns those whose names have a prefix, ordered by the rest of the name. */
+    /** Returns the details whose names have a prefix, keyed and sorted by the rest of the name. */
     public static Map<String, String> details(RegisteredInstance instance, String prefix) {
         Map<String, String> found = new TreeMap<>();
         details(instance).forEach((name, value) -> {

@@ -13,17 +13,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the instances that callers want. Reads this member's replica. May be used by any thread. */
+/** Service discovery: looks up instances in the local replica. Thread-safe. */
 public final class Discovery {
     private final Store store;
 
-    /** Makes it. */
     public Discovery(Store store) {
         this.store = store;
     }
 
     /**
-     * Returns a service with the instances that are wanted.
+     * Returns a service with the selected instances.
      *
      * @throws ServiceNotFoundException if it has no instance and is not defined
      * @throws InvalidArgumentException if the service has no such selector
@@ -34,10 +33,10 @@ public final class Discovery {
     }
 
     /**
-     * Tells whether a service is still as it was at a revision, without reading it.
+     * Checks whether a service is unchanged since a revision, without reading it.
      *
-     * @param revision a revision that this member has shown
-     * @return a revision that this member shows now, at which it is; empty if it is not, or that can't be told without reading
+     * @param revision a revision that this member has served
+     * @return a current revision at which the service is the same; empty if it changed or that is unknown
      */
     public OptionalLong unchangedSince(Caller caller, ServiceKey service, long revision) {
         caller.require(Role.READER, service.place());
@@ -52,13 +51,14 @@ public final class Discovery {
     }
 
     /**
-     * Lists the instances of a service that are wanted.
+     * Lists the selected instances of a service.
      *
-     * @param limit most instances wanted, 1 or more
-     * @param from where the page begins, null for the first page; of a listing with the same selection
+     * @param limit page size, 1 or more
+     * @param from position from a listing with the same selection, null for the first page
      * @throws ServiceNotFoundException if the service has no instance and is not defined
      * @throws InvalidArgumentException if the service has no such selector, or the listing no such position
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public InstancePage list(Caller caller, ServiceKey service, Selection selection, int limit,
             InstancePage.@Nullable Position from) {
@@ -106,13 +106,12 @@ public final class Discovery {
     }
 
     /**
-     * Which instances of a service are wanted.
+     * Criteria for selecting instances.
      *
-     * @param healthy whether only those that may be called are; while the service is protected, that is all that are meant to
-     *     serve
-     * @param filter what else must hold
-     * @param selector name of a filter of the service's definition that must hold, too; null for none
-     * @param order in which order
+     * @param healthy select only healthy instances or, while the service is protected, all that are meant to serve
+     * @param filter an additional filter
+     * @param selector name of a filter in the service definition that must also match; null for none
+     * @param order the sort order
      */
     public record Selection(boolean healthy, InstanceFilter filter, @Nullable String selector, InstanceOrder order) {
 
@@ -121,11 +120,11 @@ public final class Discovery {
     }
 
     /**
-     * A service at one revision, with those of its instances that were asked for.
+     * A service at one revision, with the selected instances.
      *
      * @param service the service with all its instances
-     * @param protection whether failures are taken for those of the checks
-     * @param instances the instances that were asked for, in the order that was asked for
+     * @param protection the state of the protection threshold
+     * @param instances the selected instances, in the requested order
      */
     public record SelectedService(RegisteredService service, Protection protection,
             List<RegisteredInstance> instances) {
@@ -135,11 +134,11 @@ public final class Discovery {
     }
 
     /**
-     * Some of the instances of a service at one revision.
+     * A page of the instances of a service at one revision.
      *
-     * @param revision the store revision that this shows
-     * @param instances in the order that was asked for
-     * @param more whether others follow
+     * @param revision the store revision of this view
+     * @param instances in the requested order
+     * @param more whether another page follows
      */
     public record InstancePage(long revision, List<RegisteredInstance> instances, boolean more) {
         public InstancePage {
@@ -147,7 +146,7 @@ public final class Discovery {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The start of a page after the first.
          *
          * @param revision the revision of the pages before
          * @param after the last instance of the page before

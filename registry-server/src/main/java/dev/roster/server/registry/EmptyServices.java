@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes services that are defined, and not to stay, and have had no instance for a long time. A service without a definition
- * needs no removal: it is gone with its last instance.
+ * Removes the definitions of non-persistent services that have had no instance for a long time. An undefined service
+ * needs no removal: it disappears with its last instance.
  *
- * <p>Every member looks, and counts by its own clock from when it first saw the service empty: so no clock of another member
- * matters, and a restart gives every service its full time again. Who comes first removes it, if it still is as it was seen
- * and still has no instance. {@link #sweep} is to be called by one thread, every few seconds: an instance that comes and goes
- * between two looks is not noticed.
+ * <p>Every member sweeps and measures on its own clock from when it first saw the service empty, so clock skew does not
+ * matter and a restart resets the timers. The first member to reach the limit removes the service if it is unchanged
+ * and still empty. Call {@link #sweep} from one thread every few seconds; an instance that comes and goes between
+ * sweeps is missed.
  */
 public final class EmptyServices {
     private static final Logger log = LoggerFactory.getLogger(EmptyServices.class);
@@ -37,11 +37,11 @@ public final class EmptyServices {
     private Map<ServiceKey, EmptySince> empty = new HashMap<>();
 
     /**
-     * Makes it.
+     * Creates the sweeper.
      *
      * @param keep how long a service stays without an instance
-     * @param nanoTime a clock that never jumps
-     * @param meters told how many were removed
+     * @param nanoTime a monotonic clock
+     * @param meters counts the removals
      */
     public EmptyServices(Store store, Duration keep, LongSupplier nanoTime, MeterRegistry meters) {
         this.store = store;
@@ -54,12 +54,12 @@ public final class EmptyServices {
     /**
      * When a service was first seen empty.
      *
-     * @param revision of its definition: who defines it anew gives it its time again
+     * @param revision of its definition; redefining the service resets the timer
      * @param nanos when
      */
     private record EmptySince(long revision, long nanos) {}
 
-    /** Looks at every service. */
+    /** Checks every service once. */
     public void sweep() {
         long now = nanoTime.getAsLong();
         Map<ServiceKey, EmptySince> next = new HashMap<>();

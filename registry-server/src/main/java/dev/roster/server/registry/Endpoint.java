@@ -17,13 +17,13 @@ import java.util.TreeMap;
  */
 public record Endpoint(String host, int port, boolean secure, Map<String, Integer> ports) {
 
-    /** Most further ports: more than any protocol of one process was seen to need. */
+    /** Maximum number of additional ports; no process has been seen to need more. */
     public static final int MAX_PORTS = 16;
 
     private static final int MAX_PORT = 65535;
     private static final NameForm PORT_NAME = NameForm.of("._-", 63);
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}, which names the component. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}, which names the field. */
     public Endpoint {
         if (!HostName.isValid(host)) {
             throw new InvalidArgumentException("host", host, "an IP address or DNS name of 1 to 253 characters");

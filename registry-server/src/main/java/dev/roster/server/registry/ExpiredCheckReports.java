@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a check critical as soon as the lease of its report has ended. The leader does it, because the member that judges the
- * instance may be dead for seconds before another takes over. The other members keep each lapse until it is recorded, in case they
- * come to lead. A lapse that is missed here is left to the member that judges.
+ * Marks a TTL check critical as soon as its report's lease expires. The leader does this, because the member assigned
+ * to the instance may be dead for seconds before another takes over. Followers keep each expiry until it is recorded,
+ * in case they become leader. An expiry missed here is left to the assigned member.
  *
- * <p>{@link #tick} is to be called several times a second, by one thread.
+ * <p>Call {@link #tick} from one thread, several times a second.
  */
 public final class ExpiredCheckReports implements AutoCloseable {
 
-    /** Most changes of one tick, so that a failure of thousands does not fill the store's queue. */
+    /** Limits the writes per tick, so that a mass failure does not fill the store's queue. */
     private static final int MAX_RECORDED_TOGETHER = 256;
 
     private static final Logger log = LoggerFactory.getLogger(ExpiredCheckReports.class);
@@ -37,14 +37,14 @@ public final class ExpiredCheckReports implements AutoCloseable {
     private final BooleanSupplier leads;
     private final Runnable recorded;
 
-    /** Keys of reports with the revision of their end, oldest first. */
+    /** Report keys with the revision at which they expired, oldest first. */
     private final Map<Key, Revision> lapses = new LinkedHashMap<>();
     private volatile ChangeCursor cursor;
 
     /**
-     * Makes it.
+     * Creates the tracker.
      *
-     * @param recorded told of each check that was made critical
+     * @param recorded called for each check that was marked critical
      */
     public ExpiredCheckReports(Store store, InstanceHealth health, BooleanSupplier leads, Runnable recorded) {
         this.store = store;
@@ -56,7 +56,7 @@ public final class ExpiredCheckReports implements AutoCloseable {
 
     private record Overdue(InstanceKey instance, Check check) {}
 
-    /** Notes the reports that have ended, and records them if this member leads. */
+    /** Collects expired reports, and records them if this member is the leader. */
     public void tick() {
         try {
             follow();
@@ -103,7 +103,7 @@ public final class ExpiredCheckReports implements AutoCloseable {
         return true;
     }
 
-    /** Returns the oldest lapses that are not recorded, and forgets the others that it passes. */
+    /** Returns the oldest unrecorded expiries, and drops obsolete ones on the way. */
     private List<Overdue> oldest() {
         List<Overdue> found = new ArrayList<>();
         var each = lapses.entrySet().iterator();
@@ -114,7 +114,7 @@ public final class ExpiredCheckReports implements AutoCloseable {
         return found;
     }
 
-    /** An instance that was written after the lapse may be a new one, whose first report has its full time to come. */
+    /** An instance written after the expiry may be a new one, which gets a full TTL for its first report. */
     private Optional<Overdue> overdue(Key report, Revision ended) {
         InstanceKey key = RegistryKeys.reporter(report);
         return new RegistryView(store.view()).findInstance(key).filter(instance -> instance.revision() < ended.value())

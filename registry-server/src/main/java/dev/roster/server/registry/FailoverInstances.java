@@ -23,17 +23,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instances of another data center that are in a service while it has no healthy ones of its own. They are persistent instances like
- * others, so every reader of the registry finds them. Checks no access. May be used by any thread.
+ * Instances of another data center that fill in while a service has no healthy local ones. They are ordinary persistent
+ * instances, so every registry reader finds them. Does no access check. Thread-safe.
  */
 public final class FailoverInstances {
-    /** The protocol in their origin, which no client can give itself. */
+    /** Their origin protocol, which clients cannot set. */
     public static final String ORIGIN = "federation";
 
-    /** The entry of their metadata that names the data center. */
+    /** The metadata key that names the data center. */
     public static final String MARK = "roster.datacenter";
 
-    /** Most instances and most bytes of one step: it has to fit a command, with a compare for each. */
+    /** Limits of one step, which must fit into one command with a compare per instance. */
     private static final int MAX_WRITES = 500;
     private static final int MAX_BYTES = 1024 * 1024;
 
@@ -42,25 +42,25 @@ public final class FailoverInstances {
     private FailoverInstances() {}
 
     /**
-     * What brings a service nearer to how it is to be.
+     * One transaction towards the desired state of a service.
      *
-     * @param isLast whether it is so afterwards
+     * @param isLast whether it reaches that state
      */
     public record Step(List<Compare> compares, List<Operation> operations, boolean isLast) {}
 
-    /** Tells whether an instance is of another data center. */
+    /** Returns whether an instance is a failover instance. */
     public static boolean isStandIn(RegisteredInstance instance) {
         return instance.origin(ORIGIN) != null;
     }
 
-    /** Counts those of a range of the registry. Instances with a lease, which most are, are not decoded for it. */
+    /** Counts the failover instances in a key range. Skips decoding leased instances, which are the majority. */
     static long count(ReadView view, KeyRange range) {
         return view.read(range, Integer.MAX_VALUE).keys().stream()
                 .filter(stored -> stored.lease().equals(LeaseId.NONE) && !RegistryKeys.isDefinition(stored.key()))
                 .filter(stored -> isStandIn(InstanceRecord.read(stored))).count();
     }
 
-    /** Returns what holds as long as one healthy instance of the service's own stays as it is; empty if there is none. */
+    /** Returns a guard that one healthy local instance is unchanged; empty if there is none. */
     public static Optional<Compare> ownHealthy(ReadView view, ServiceKey service) {
         List<Compare> found = new ArrayList<>();
         view.scan(RegistryKeys.instances(service), stored -> {
@@ -73,17 +73,17 @@ public final class FailoverInstances {
         return found.stream().findFirst();
     }
 
-    /** Returns what holds as long as no instance of a service is written after a view. */
+    /** Returns a guard that no instance of the service was written after the view. */
     public static Compare nothingWritten(ReadView view, ServiceKey service) {
         return new Compare(RegistryKeys.instances(service), Compare.Field.MODIFIED, Compare.Relation.LESS,
                 view.revision().value() + 1, null);
     }
 
     /**
-     * Returns what makes the instances of a data center the only stand-ins of a service. New ones come before old ones go. What
-     * operators have decided here about one that stays is kept.
+     * Returns the next step to make the offered instances the service's only failover instances. Adds before it
+     * removes, and keeps local operator overrides of instances that stay.
      *
-     * @param offered by their ids in that data center; none to remove all stand-ins
+     * @param offered by id in their data center; empty to remove all failover instances
      */
     public static Step step(ReadView view, ServiceKey service, String datacenter,
             Map<InstanceId, Registration> offered, Instant now) {
@@ -132,7 +132,7 @@ public final class FailoverInstances {
         return instance.with(instance.interventions().during(maintenance), now);
     }
 
-    /** The same id is likely to be in use in both data centers. */
+    /** Prefixes the id, because both data centers are likely to use the same ids. */
     private static InstanceId id(String datacenter, InstanceId there) {
         String id = datacenter + ":" + there;
         return new InstanceId(id.length() <= MAX_ID

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads filters, as {@link InstanceFilter#parse} describes them. For one text, once. */
+/** Parses the syntax described at {@link InstanceFilter#parse}. Single use. */
 final class FilterParser {
 
-    /** Longest filter: some twenty comparisons. It is also what bounds the work of matching. */
+    /** Allows about twenty comparisons, and bounds the cost of matching. */
     private static final int MAX_CHARACTERS = 1024;
 
     /** Deepest nesting of parentheses and negations. */
@@ -182,11 +182,11 @@ final class FilterParser {
     }
 
     /**
-     * A piece of a filter.
+     * A token of a filter.
      *
-     * @param kind what it is
-     * @param text a word or what stands between quotes; otherwise the characters themselves
-     * @param at where it begins, in characters from 0
+     * @param kind the token type
+     * @param text the token's characters, without surrounding quotes
+     * @param at zero-based offset in the filter
      */
     record FilterToken(Kind kind, String text, int at) {
         private static final String SYMBOLS = "()[]";
@@ -195,7 +195,7 @@ final class FilterParser {
             WORD, QUOTED, SYMBOL, END
         }
 
-        /** Takes a filter apart; the last piece is the end. */
+        /** Tokenizes a filter; the last token is END. */
         static List<FilterToken> read(String field, String text) {
             List<FilterToken> tokens = new ArrayList<>();
             int at = 0;
@@ -241,7 +241,7 @@ final class FilterParser {
             return new InvalidArgumentException(field, filter, expected + " at character " + (at + 1));
         }
 
-        /** Within quotes a backslash lets the next character stand for itself. */
+        /** Within quotes, a backslash escapes the next character. */
         private static int quoted(String field, String text, int start, List<FilterToken> tokens) {
             StringBuilder value = new StringBuilder();
             for (int at = start + 1; at < text.length(); at++) {

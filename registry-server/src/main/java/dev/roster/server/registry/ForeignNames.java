@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Gives the names of other registries a form that Roster accepts. A name that fits stays as it is. Any other becomes its letters and
- * digits and a hash. The results are in stored keys, so they must never change.
+ * Maps names from other registries to valid Roster names. A valid name is kept; any other becomes its letters and
+ * digits plus a hash. The results appear in stored keys, so the mapping must never change.
  */
 public final class ForeignNames {
 
@@ -22,7 +22,7 @@ public final class ForeignNames {
 
     private ForeignNames() {}
 
-    /** Returns the name of a service. Its hash ignores case, so that it can be found in any case. */
+    /** Returns the service name. The hash ignores case, to allow case-insensitive lookup. */
     public static ServiceName service(String name) {
         return new ServiceName(ServiceName.FORM.accepts(name) ? name : readable(name) + hash(fold(name)));
     }
@@ -37,13 +37,16 @@ public final class ForeignNames {
         return new CheckId(id(id).value());
     }
 
-    /** Returns a host without brackets, scope or final dot. What is still no host becomes a name that never resolves (RFC 6761). */
+    /**
+     * Strips brackets, scope and trailing dot. A host that is still invalid becomes a name that never resolves (RFC
+     * 6761).
+     */
     public static String host(String host) {
         String bare = AROUND_HOST.matcher(host).replaceAll("");
         return HostName.isValid(bare) ? bare : readable(host) + hash(fold(host)) + ".invalid";
     }
 
-    /** Returns what names have in common that differ only in case. */
+    /** Folds the case of a name. */
     public static String fold(String name) {
         return name.toLowerCase(Locale.ROOT);
     }

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance in the spelling of another registry's client. Such clients often ignore a refusal, so what does not fit Roster's forms is
- * not refused: key, endpoint and traits take what fits, and the {@link Origin} keeps the rest for {@link #shown}.
+ * An instance as a client of another registry declared it. Such clients often ignore errors, so values that are invalid
+ * in Roster are not rejected: key, endpoint and traits take the valid parts, and the {@link Origin} keeps the rest for
+ * {@link #shown}.
  *
  * @param service name of its service
  * @param id its id
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record ForeignRegistration(String service, String id, String host, int port, List<String> tags,
         Map<String, String> metadata) {
 
-    /** Stands for no port in an endpoint, which must have one: that of the discard service (RFC 863). */
+    /** Placeholder for a missing port, which an endpoint requires: the discard service (RFC 863). */
     private static final int NO_PORT = 9;
 
     public ForeignRegistration {
@@ -36,7 +37,7 @@ public record ForeignRegistration(String service, String id, String host, int po
         return spelled(instance, instance.registration().traits().metadata());
     }
 
-    /** Returns any instance as consumers are to see it: with the metadata of operators. */
+    /** Returns any instance as consumers see it, including operator metadata. */
     public static ForeignRegistration shown(RegisteredInstance instance) {
         return spelled(instance, instance.metadata());
     }
@@ -67,7 +68,7 @@ public record ForeignRegistration(String service, String id, String host, int po
         return new Endpoint(ForeignNames.host(host), port == 0 ? NO_PORT : port, secure, ports);
     }
 
-    /** Returns its traits, without what does not fit and with the nearest weight that does. */
+    /** Returns its traits, dropping invalid values and clamping the weight. */
     public Traits traits(@Nullable String zone, @Nullable String cluster, @Nullable String version, double weight) {
         return new Traits(ifName(zone), ifName(cluster), ifName(version),
                 tags.stream().filter(FreeText::isName).distinct().limit(Traits.MAX_TAGS).toList(),
@@ -86,7 +87,7 @@ public record ForeignRegistration(String service, String id, String host, int po
         return new Origin(protocol, withMetadata(rest), details, aliases);
     }
 
-    /** Returns the same with other metadata. */
+    /** Returns a copy with other metadata. */
     public ForeignRegistration withMetadata(Map<String, String> other) {
         return new ForeignRegistration(service, id, host, port, tags, other);
     }

@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds what instances, services and operators say in words of their own. */
+/** Limits on free-form text in instances, services and overrides. */
 final class FreeText {
 
-    /** Most entries of metadata: with the longest values, some 64 KiB. */
+    /** Maximum number of entries of metadata: with the longest values, some 64 KiB. */
     static final int MAX_ENTRIES = 64;
 
     /** Longest name: of an entry, a zone, a cluster, a tag, a version. */
@@ -22,14 +22,14 @@ final class FreeText {
 
     private FreeText() {}
 
-    /** Refuses a text that is no name with {@link InvalidArgumentException}; null is nothing to refuse. */
+    /** Rejects an invalid name with {@link InvalidArgumentException}; null is allowed. */
     static void checkName(String field, @Nullable String text) {
         if (text != null && !isName(text)) {
             throw new InvalidArgumentException(field, text, NAME_FORM);
         }
     }
 
-    /** Refuses a text that is too long or cannot be stored with {@link InvalidArgumentException}; null is fine. */
+    /** Rejects a text that is too long or cannot be stored with {@link InvalidArgumentException}; null is fine. */
     static void checkText(String field, @Nullable String text, int maxCharacters) {
         if (text != null && (text.length() > maxCharacters || !isUnicode(text))) {
             throw new InvalidArgumentException(field, text,
@@ -37,7 +37,7 @@ final class FreeText {
         }
     }
 
-    /** Refuses metadata that is out of bounds with {@link InvalidArgumentException}, which names the entry. */
+    /** Rejects metadata that is out of bounds with {@link InvalidArgumentException}, which names the entry. */
     static void checkMetadata(Map<String, String> metadata) {
         if (metadata.size() > MAX_ENTRIES) {
             throw new InvalidArgumentException("metadata", metadata.size() + " entries",

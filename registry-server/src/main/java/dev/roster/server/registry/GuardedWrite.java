@@ -20,20 +20,20 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of one key that are made only if it is still as it was seen, and otherwise tell how it is. */
+/** Compare-and-set on a key: writes if the key is unchanged, and otherwise returns its current state. */
 final class GuardedWrite {
 
     private GuardedWrite() {}
 
-    /** What came of a change of one instance: how it was, and the revision of the change; null if there was nothing to change. */
+    /** The previous state of an instance and the revision of the change, which is null if nothing changed. */
     record Changed(KeyValue before, @Nullable Revision revision) {}
 
     /**
-     * Changes an instance that is there. Decided anew from what is there when another change came first.
+     * Changes an existing instance, retrying with the current state after a conflict.
      *
-     * @param change returns what to do to it, null for nothing; may throw
-     * @throws InstanceNotFoundException if it is not registered (any more)
-     * @throws RegistrationContendedException if it was changed by others on every attempt
+     * @param change returns the operation, null for none; may throw
+     * @throws InstanceNotFoundException if it is not registered
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     static Changed change(Store store, InstanceKey instance, Function<KeyValue, @Nullable Operation> change) {
         Key key = RegistryKeys.of(instance);
@@ -59,19 +59,19 @@ final class GuardedWrite {
         throw new RegistrationContendedException(instance);
     }
 
-    /** Does something to a key if it is as it was seen, and otherwise reads it. */
+    /** Applies the operation if the key is unchanged, and otherwise reads the key. */
     static Txn ifUnchanged(Key key, @Nullable KeyValue seen, Operation change) {
         return new Txn(List.of(unchanged(key, seen)), List.of(change), List.of(read(key)));
     }
 
-    /** Does something to a key if it and another are as they were seen, and otherwise reads both. */
+    /** Applies the operations if both keys are unchanged, and otherwise reads both. */
     static Txn ifUnchanged(Key key, @Nullable KeyValue seen, Key other, @Nullable KeyValue otherSeen,
             Operation... changes) {
         return new Txn(List.of(unchanged(key, seen), unchanged(other, otherSeen)), List.of(changes),
                 List.of(read(key), read(other)));
     }
 
-    /** Holds when a key is as it was seen; null says that it was not there. */
+    /** Compares that a key is unchanged; null means that it was absent. */
     static Compare unchanged(Key key, @Nullable KeyValue seen) {
         return seen == null ? Compare.absent(key) : Compare.modifiedAt(key, seen.modified());
     }

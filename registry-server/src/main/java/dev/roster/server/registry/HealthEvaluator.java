@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what needs attention, and why. It looks at the service alone, so the same service is always judged alike. */
+/** Derives the health of a service and its worst issue. A pure function of the service. */
 final class HealthEvaluator {
     private HealthEvaluator() {}
 
@@ -57,7 +57,7 @@ final class HealthEvaluator {
                 .orElse(null);
     }
 
-    /** Returns what is not simply well about an instance, null if nothing is. */
+    /** Returns the issue of an instance, null if it has none. */
     private static @Nullable Kind kind(RegisteredInstance instance) {
         InstanceStatus status = instance.status();
         return switch (instance.statusSource()) {
@@ -90,7 +90,7 @@ final class HealthEvaluator {
                 kind.need() == HealthIssue.Need.ATTENTION ? shared(concerned, all) : List.of());
     }
 
-    /** Why an instance is as it is: the check that it does not pass, or who has decided so, and what they said. */
+    /** The reason for a status: the failing check or the operator who set it, with the message. */
     record Reason(@Nullable String check, String detail, @Nullable String by) {}
 
     private static Reason mostFrequent(List<RegisteredInstance> concerned) {
@@ -120,7 +120,10 @@ final class HealthEvaluator {
                 .orElse(new Reason(null, "", null));
     }
 
-    /** Returns what all of some instances have, and none of the others: it may be the cause. One alone differs in too much. */
+    /**
+     * Returns traits that all of {@code some} have and no other instance has: a likely cause. A single instance differs
+     * in too many ways, so only its version counts.
+     */
     static List<SharedTrait> shared(List<RegisteredInstance> some, List<RegisteredInstance> all) {
         return some.size() == all.size()
                 ? List.of()

@@ -6,17 +6,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a service is not simply well: the worst that holds of it, with the values from which anybody can make a sentence in words of
- * his own.
+ * The worst issue of a service, as structured values from which clients can build their own message.
  *
- * @param kind what it is
- * @param instances how many instances it is about
+ * @param kind the type of issue
+ * @param instances number of affected instances
  * @param total how many the service has
- * @param check the check that most of these do not pass; null if it is no check
- * @param detail what most of them give as the reason: what a check or an operator said; possibly empty
- * @param by name of the operator who has decided so; null if nobody has
- * @param since since when the first of them is so; null if that is not known
- * @param shared what all of these have in common and no other instance has, possibly nothing
+ * @param check the check that most of them fail; null if no check is the cause
+ * @param detail the most frequent check output or operator reason; possibly empty
+ * @param by the operator who caused it; null if none did
+ * @param since the earliest status change among them; null if unknown
+ * @param shared traits that only the affected instances have, all of them; possibly empty
  */
 public record HealthIssue(Kind kind, int instances, int total, @Nullable String check, String detail,
         @Nullable String by,
@@ -25,29 +24,29 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
         shared = List.copyOf(shared);
     }
 
-    /** What is not simply well; the earlier, the worse. */
+    /** Types of issue, worst first. */
     public enum Kind {
         /** Instances are meant to serve, and none is able to. */
         NONE_UP(Need.ATTENTION),
-        /** So few are healthy that callers are given those that failed, too. */
+        /** So few are healthy that lookups also return the failed ones. */
         PROTECTED(Need.ATTENTION),
-        /** Some are not able to do their work. */
+        /** Some instances are down. */
         DOWN(Need.ATTENTION),
-        /** Some change so often that they stay out until they are steady. */
+        /** Some are flapping and kept out of traffic until they are stable. */
         FLAPPING(Need.ATTENTION),
         /** None serves yet; some are starting. */
         STARTING(Need.ATTENTION),
-        /** Some are ready, but something is not as it should be. */
+        /** Some are ready but degraded. */
         WARNING(Need.ATTENTION),
         /** It is defined, and has no instance. */
         NO_INSTANCE(Need.ATTENTION),
-        /** Some are on a host that is being worked on. */
+        /** Some are on a host in maintenance. */
         MAINTENANCE(Need.ON_PURPOSE),
         /** Some were taken out of use. */
         OUT_OF_SERVICE(Need.ON_PURPOSE),
         /** Some are about to leave. */
         DRAINING(Need.ON_PURPOSE),
-        /** Of some an operator has set the weight, or that they are healthy. */
+        /** An operator has overridden the weight of some, or forced them healthy. */
         OVERRIDDEN(Need.ON_PURPOSE);
 
         private final Need need;
@@ -56,19 +55,18 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
             this.need = need;
         }
 
-        /** Returns whether somebody should look at it. */
         public Need need() {
             return need;
         }
     }
 
-    /** Whether a service needs somebody; the earlier, the more. */
+    /** Whether a service needs an operator's attention, most urgent first. */
     public enum Need {
-        /** Somebody should look. */
+        /** An operator should investigate. */
         ATTENTION,
-        /** Not everything serves, because somebody wanted it so. */
+        /** The deviation is intentional. */
         ON_PURPOSE,
-        /** Nothing is to be done. */
+        /** No action is needed. */
         WELL
     }
 

@@ -9,12 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which services are wanted of those of a namespace, and in which order.
+ * Filter and order for the services of a namespace.
  *
- * @param contains what the name, the owner or a version contains, whatever the case; empty for all
- * @param need how much they need somebody, null for all
- * @param owner who answers for them, null for all
- * @param byName whether they come by name; otherwise those come first that need somebody most
+ * @param contains case-insensitive substring of the name, the owner or a version; empty for all
+ * @param need the attention level, null for all
+ * @param owner the owner, null for all
+ * @param byName sort by name; otherwise the most urgent come first
  * @param names which ones, at most {@value #MAX_NAMES}; empty for all
  */
 public record HealthQuery(String contains, @Nullable Need need, @Nullable String owner, boolean byName,
@@ -23,15 +23,15 @@ public record HealthQuery(String contains, @Nullable Need need, @Nullable String
     /** Longest text to look for. */
     public static final int MAX_CHARACTERS = 200;
 
-    /** Most services that are asked for by name: a page of them. */
+    /** Maximum number of names in a query: one page. */
     public static final int MAX_NAMES = 100;
 
-    /** Asks for services of any name. */
+    /** Creates a query without a list of names. */
     public HealthQuery(String contains, @Nullable Need need, @Nullable String owner, boolean byName) {
         this(contains, need, owner, byName, Set.of());
     }
 
-    /** Refuses what nothing could contain with {@link dev.roster.server.argument.InvalidArgumentException}. */
+    /** Rejects invalid search text with {@link dev.roster.server.argument.InvalidArgumentException}. */
     public HealthQuery {
         FreeText.checkText("contains", contains, MAX_CHARACTERS);
         FreeText.checkText("owner", owner, ServiceDefinition.MAX_OWNER_CHARACTERS);
@@ -61,9 +61,9 @@ public record HealthQuery(String contains, @Nullable Need need, @Nullable String
     }
 
     /**
-     * A place in the order, which stays the same while services come and go.
+     * A position in the order, stable while services are added and removed.
      *
-     * @param kind what is to be said of a service; null if that is nothing, or does not count
+     * @param kind the service's issue; null if it has none or the order is by name
      * @param name name of the service
      */
     public record Position(HealthIssue.@Nullable Kind kind, ServiceName name) implements Comparable<Position> {

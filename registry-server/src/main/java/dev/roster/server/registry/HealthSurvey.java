@@ -23,17 +23,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which services of a namespace need somebody, and why. Reads this member's replica. May be used by any thread.
+ * Reports the health of the services of a namespace from the local replica. Thread-safe.
  *
- * <p>Each service is judged when it has changed, and not again until it does. So a question after a change reads the keys of its
- * neighbours, and the values of few; one member looks for one caller at a time.
+ * <p>Results are cached, and a service is re-evaluated only when it changes. A query after a change reads the keys of
+ * the neighbouring services but decodes few values. A member evaluates for one caller at a time.
  */
 public final class HealthSurvey {
 
-    /** Most namespaces of which the judgement is kept; it takes less memory than the services themselves. */
+    /** Maximum number of cached namespaces. The results take less memory than the services themselves. */
     private static final int MAX_NAMESPACES = 1000;
 
-    /** Of how many services the keys are read again when one of them has changed. */
+    /** Number of services whose keys are re-read when one of them changes. */
     private static final int NEIGHBOURS = 100;
 
     private final Store store;
@@ -46,17 +46,16 @@ public final class HealthSurvey {
         }
     };
 
-    /** Makes it. */
     public HealthSurvey(Store store) {
         this.store = store;
     }
 
-    /** Returns all services, the worst first and otherwise by name. Checks no access. */
+    /** Returns all services, the worst first and otherwise by name. Does no access check. */
     public List<ServiceHealth> byNeed(NamespaceName namespace) {
         return survey(namespace).byNeed();
     }
 
-    /** Returns all services by name. Checks no access. */
+    /** Returns all services by name. Does no access check. */
     public List<ServiceHealth> byName(NamespaceName namespace) {
         return survey(namespace).byName();
     }
@@ -108,7 +107,7 @@ public final class HealthSurvey {
         return Distribution.of(owners);
     }
 
-    /** What was found in a namespace at a revision. */
+    /** The results for a namespace at a revision. */
     private record Survey(Revision revision, Map<ServiceName, Judged> services, List<ServiceHealth> byName,
             List<ServiceHealth> byNeed) {
         private static final HealthQuery ALL = new HealthQuery("", null, null, false);
@@ -120,7 +119,7 @@ public final class HealthSurvey {
         }
     }
 
-    /** A service with what tells its state from others, see {@link RegisteredService#tag}. */
+    /** A service's result with the values that identify its state, see {@link RegisteredService#tag}. */
     private record Judged(long latest, int keys, ServiceHealth health) {}
 
     private synchronized Survey survey(NamespaceName namespace) {
@@ -136,7 +135,7 @@ public final class HealthSurvey {
                                 ? judge(RegistryKeys.all(namespace), view, Map.of())
                                 : judgeAgain(RegistryKeys.all(namespace), view, known));
         if (present.services().isEmpty()) {
-            // Whoever asks for many names that do not exist fills nothing.
+            // Queries for nonexistent namespaces must not fill the cache.
             surveys.remove(namespace);
         } else {
             surveys.put(namespace, present);
@@ -183,15 +182,15 @@ public final class HealthSurvey {
     }
 
     /**
-     * Some of the services of a namespace.
+     * A page of the services of a namespace.
      *
-     * @param revision the store revision that this shows
-     * @param total how many are as asked for
-     * @param before how many of these stand on earlier pages
+     * @param revision the store revision of this view
+     * @param total number of matching services
+     * @param before how many of these are on earlier pages
      * @param services those of the page
-     * @param needs how many there are by need, whatever need was asked for
-     * @param owners who answers for how many, whatever owner was asked for
-     * @param similar names that are nearly what was looked for, when nothing contains it
+     * @param needs counts by need, ignoring the need filter
+     * @param owners counts by owner, ignoring the owner filter
+     * @param similar suggested names if nothing contains the search text
      */
     public record Listing(long revision, int total, int before, List<ServiceHealth> services,
             Map<Need, Integer> needs, Distribution owners, List<String> similar) {
@@ -201,7 +200,7 @@ public final class HealthSurvey {
             similar = List.copyOf(similar);
         }
 
-        /** Tells whether others follow. */
+        /** Returns whether another page follows. */
         public boolean more() {
             return before + services.size() < total;
         }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Gives instances their full time to live again, by the leases that their keys are attached to. Writes nothing. */
+/** Handles heartbeats by renewing the leases of instance keys. Writes nothing. */
 final class Heartbeats {
     private final Store store;
 
@@ -28,8 +28,8 @@ final class Heartbeats {
     /**
      * Renews instances; those without a lease need nothing.
      *
-     * @return those that are not registered (any more), in the order given
-     * @throws RegistrationContendedException if an instance was changed by others on every attempt
+     * @return those that are not registered, in the order given
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     List<InstanceKey> renew(Collection<InstanceKey> instances) {
         Set<InstanceKey> missing = new HashSet<>();

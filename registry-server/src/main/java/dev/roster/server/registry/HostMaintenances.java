@@ -25,16 +25,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes all instances of a host out of service while somebody works on it, and those that are registered meanwhile, too. May
- * be used by any thread; waits for the store.
+ * Host maintenance: takes all instances of a host out of service, including those that register meanwhile. Thread-safe;
+ * blocks on the store.
  *
- * <p>A key says that the host is in maintenance. It is written first, and a registration only succeeds if that key is as it
- * was seen: so no instance slips through. Then the instances are marked, as long as the key is as it was written. When that is
- * cut short the rest is done by asking again.
+ * <p>The host's maintenance key is written first, and every registration compares that key, so no instance slips
+ * through. Existing instances are then marked, guarded by the same key. If marking is interrupted, repeating the
+ * request completes it.
  */
 public final class HostMaintenances {
 
-    /** Most hosts of a namespace in maintenance, so that all of them fit into one answer. */
+    /** Maximum number of hosts in maintenance per namespace, so that they fit into one response. */
     public static final int MAX_HOSTS = 1000;
 
     private final Store store;
@@ -42,9 +42,9 @@ public final class HostMaintenances {
     private final InstanceChanges changes;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells since when a host is in maintenance
+     * @param clock timestamps the start of maintenance
      */
     public HostMaintenances(Store store, InstantSource clock) {
         this.store = store;
@@ -55,7 +55,7 @@ public final class HostMaintenances {
     /**
      * The hosts in maintenance.
      *
-     * @param revision the store revision that this shows
+     * @param revision the store revision of this view
      * @param hosts ordered by host
      */
     public record Listing(long revision, List<HostMaintenance> hosts) {
@@ -65,10 +65,10 @@ public final class HostMaintenances {
     }
 
     /**
-     * Begins the maintenance of a host, or gives another reason for it.
+     * Starts maintenance of a host, or updates its reason.
      *
-     * @return what became of its instances
-     * @throws RegistrationContendedException if somebody else ends it, or begins it anew, at the same time
+     * @return the changes to its instances
+     * @throws RegistrationContendedException if another caller concurrently ends or restarts it
      * @throws TooManyHostsException if {@link #MAX_HOSTS} others are in maintenance
      */
     public Changes begin(Caller caller, NamespaceName namespace, String host, String reason) {
@@ -92,7 +92,7 @@ public final class HostMaintenances {
         return mark(namespace, host, null, Compare.absent(key));
     }
 
-    /** Tells what would become of the instances of a host if its maintenance began now, or ended. Nothing is changed. */
+    /** Dry run of starting or ending the maintenance of a host. */
     public Changes preview(Caller caller, NamespaceName namespace, String host, boolean end) {
         caller.require(Role.EDITOR, AccessScope.every(Kind.SERVICES, namespace));
         HostMaintenance maintenance = new HostMaintenance(host, "", caller.name(), clock.instant());

@@ -3,7 +3,7 @@ package dev.roster.server.registry;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** Tells what can be the host of an instance, without asking a name server. */
+/** Validates the host of an instance, without a DNS lookup. */
 final class HostName {
 
     /** RFC 1035 section 2.3.4, as text without the final dot. */

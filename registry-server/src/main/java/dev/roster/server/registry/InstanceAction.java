@@ -9,16 +9,16 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator does to an instance. */
+/** An operator action on an instance. */
 public sealed interface InstanceAction {
 
-    /** Returns what is decided about the instance after it, empty if it is removed. */
+    /** Returns the overrides after the action, empty if the instance is removed. */
     Optional<OperatorOverrides> applyTo(OperatorOverrides before);
 
     /**
-     * Has an operator's word count, in place of the word before.
+     * Replaces the operator override.
      *
-     * @param word the word
+     * @param word the new override
      */
     record Overrule(OperatorOverride word) implements InstanceAction {
         @Override
@@ -28,14 +28,14 @@ public sealed interface InstanceAction {
     }
 
     /**
-     * Has an operator's word count beside whatever else an operator has said. Who says again what counts already changes
-     * nothing: the first reason stays.
+     * Merges into the existing override. Repeating values that already apply changes nothing, so the first reason
+     * stays.
      *
-     * @param word the word
+     * @param word the values to merge
      */
     record Amend(OperatorOverride word) implements InstanceAction {
 
-        /** Has an operator say that the instance is draining. */
+        /** Returns an action that sets the status to draining. */
         public static Amend drain(String reason, String by, Instant at) {
             return new Amend(new OperatorOverride(InstanceStatus.DRAINING, null, Map.of(), reason, by, at));
         }
@@ -57,7 +57,7 @@ public sealed interface InstanceAction {
         }
     }
 
-    /** Takes an operator's word back. */
+    /** Removes the operator override. */
     record Release() implements InstanceAction {
         @Override
         public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {

@@ -16,12 +16,12 @@ public record InstanceAddresses(String lines) {
         return new InstanceAddresses(instances.stream().map(InstanceAddresses::line).collect(Collectors.joining()));
     }
 
-    /** Tells whether the id or the address of an instance has a text, which is in lower case. */
+    /** Returns whether the instance's id or address contains a lower-case text. */
     public static boolean has(RegisteredInstance instance, String text) {
         return new InstanceAddresses(line(instance)).count(text) > 0;
     }
 
-    /** Counts the instances whose id or address has a text, which is in lower case. */
+    /** Counts the instances whose id or address contains a lower-case text. */
     public int count(String text) {
         if (text.isEmpty() || text.contains(" ") || text.contains("\n")) {
             return 0;
@@ -33,7 +33,7 @@ public record InstanceAddresses(String lines) {
         return count;
     }
 
-    /** Shows the id and the host of each instance, in lower case. */
+    /** Visits the id and host of each instance, in lower case. */
     public void forEach(BiConsumer<String, String> idAndHost) {
         lines.lines().forEach(line -> {
             int space = line.indexOf(' ');

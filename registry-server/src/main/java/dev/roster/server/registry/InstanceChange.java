@@ -5,19 +5,19 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 /**
- * What happened to an instance.
+ * An event in the history of an instance.
  *
  * @param key which one
  * @param at when
  * @param kind what
- * @param before its status before, null if it was not there
- * @param status its status afterwards; of one that left, its last
- * @param source who says so
- * @param weight the weight that counts
- * @param version what it runs, null if it does not say
- * @param check the check that it does not pass, null if that is not the reason
- * @param detail what the check or the operator said, possibly empty
- * @param by the operator who has decided so, null if nobody has
+ * @param before the previous status, null if it was not registered
+ * @param status the new status, or the last one if it left
+ * @param source what determines the status
+ * @param weight the effective weight
+ * @param version its version, null if not declared
+ * @param check the failing check, null if no check is the reason
+ * @param detail check output or operator reason, possibly empty
+ * @param by the operator who caused it, null if none did
  * @param revision store revision of the change
  */
 public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable InstanceStatus before,
@@ -25,15 +25,15 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
         @Nullable String check,
         String detail, @Nullable String by, long revision) {
 
-    /** What happened. One that comes back with another version is {@code REGISTERED} too. */
+    /** The type of event. Re-registering with another version also counts as {@code REGISTERED}. */
     public enum Kind {
         REGISTERED, STATUS, WEIGHT, LEFT
     }
 
     /**
-     * Tells what is worth remembering of a write, if anything.
+     * Returns the history event for a write, if there is one.
      *
-     * @param now taken where the instance itself does not tell when it happened
+     * @param now used if the instance has no timestamp for the event
      */
     static Optional<InstanceChange> between(@Nullable RegisteredInstance before, @Nullable RegisteredInstance after,
             Instant now, long revision) {
@@ -52,7 +52,7 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
                 : Optional.of(of(after, now, Kind.WEIGHT, was, revision));
     }
 
-    /** Tells whether the same happened to another instance of the service, or to this one again. */
+    /** Returns whether another event has the same kind, status, weight, version and operator. */
     public boolean isLike(InstanceChange other) {
         return kind == other.kind && status == other.status && weight == other.weight
                 && Objects.equals(version, other.version) && Objects.equals(by, other.by);

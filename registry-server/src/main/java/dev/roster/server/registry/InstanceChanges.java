@@ -23,13 +23,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what operators decide about instances, in transactions over some of them. */
+/** Applies operator actions to instances, in batched transactions. */
 final class InstanceChanges {
 
-    /** Most instances of a transaction. */
+    /** Maximum number of instances of a transaction. */
     static final int MAX_TOGETHER = 250;
 
-    /** Most bytes of records in a transaction: half of the largest command. */
+    /** Maximum number of bytes of records in a transaction: half of the largest command. */
     private static final int MAX_BYTES = 1024 * 1024;
 
     private final Store store;
@@ -40,19 +40,19 @@ final class InstanceChanges {
         this.clock = clock;
     }
 
-    /** Tells what an action does to instances; those that it leaves as they are are left out. */
+    /** Returns the changes that an action would make, omitting unaffected instances. */
     List<Change> plan(List<RegisteredInstance> instances, InstanceAction action) {
         Instant now = clock.instant();
         return instances.stream().map(instance -> plan(instance, action, now)).filter(Objects::nonNull).toList();
     }
 
     /**
-     * Does something to instances.
+     * Applies an action to instances.
      *
-     * @param revision what they were seen at
-     * @param filter what must hold of an instance that has changed meanwhile
-     * @param guards what must hold besides, else nothing (more) is done
-     * @throws RegistrationContendedException if an instance was changed by others on every attempt, or a guard does not hold
+     * @param revision the revision at which they were read
+     * @param filter must still match an instance that has changed meanwhile
+     * @param guards additional conditions; if one fails, no further batch is applied
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change, or a guard fails
      */
     Changes apply(long revision, List<RegisteredInstance> instances, InstanceFilter filter, InstanceAction action,
             Compare... guards) {
@@ -102,7 +102,7 @@ final class InstanceChanges {
         return after == null ? change : new Change(change.before(), after.at(revision));
     }
 
-    /** The lease of an instance that is removed is left to lapse: nobody renews it. */
+    /** The lease of a removed instance is left to expire, since nothing renews it. */
     private static Txn transaction(List<Change> planned, Compare... guards) {
         List<Compare> compares = new ArrayList<>(List.of(guards));
         List<Operation> operations = new ArrayList<>();

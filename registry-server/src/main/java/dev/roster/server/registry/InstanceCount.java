@@ -9,15 +9,17 @@ import java.time.InstantSource;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells whether a service or a namespace is full, without reading all its instances for each new one. A registration takes a revision
- * of its own, so a range has grown at most by as many instances as revisions have passed since it was counted. Thread-safe; some of
- * many who ask at the same time may count, too.
+ * Checks instance limits without counting on every registration. Each registration takes its own revision, so a range
+ * has grown by at most the number of revisions since it was counted. Thread-safe; concurrent callers may count
+ * redundantly.
  */
 final class InstanceCount {
-    /** So long the number of a namespace is believed even near its limit, which a flood of registrations may pass meanwhile. */
+    /**
+     * How long a namespace's count is trusted even near the limit. A burst of registrations may overshoot meanwhile.
+     */
     private static final Duration BELIEVED = Duration.ofSeconds(2);
 
-    /** A restore brings many instances at one revision, so no number is relied on for longer. */
+    /** Maximum age of any count, because a restore adds many instances in one revision. */
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     /** Smaller services are counted each time. */
@@ -42,7 +44,7 @@ final class InstanceCount {
         }
     }
 
-    /** Tells whether a service has so many instances. */
+    /** Returns whether a service has reached the limit. */
     boolean isFull(ServiceKey service, ReadView view, int most) {
         KeyRange range = RegistryKeys.instances(service);
         Count known = counts.get(range);
@@ -50,7 +52,7 @@ final class InstanceCount {
                 && count(range, view, LARGE, most) >= most;
     }
 
-    /** Tells whether a namespace had so many instances a moment ago, definitions included. */
+    /** Returns whether a namespace had reached the limit a moment ago. Definitions count too. */
     boolean isFull(NamespaceName namespace, ReadView view, int most) {
         KeyRange range = RegistryKeys.all(namespace);
         Instant now = clock.instant();
@@ -61,11 +63,11 @@ final class InstanceCount {
         return count(range, view, 1, most) >= most;
     }
 
-    /** @param least the smallest number that is remembered: whoever asks for many names that do not exist fills nothing */
+    /** @param least the smallest count that is cached, so that nonexistent names cannot fill the cache */
     private long count(KeyRange range, ReadView view, int least, int most) {
         long counted = view.count(range);
         if (counted >= most) {
-            // Stand-ins must not keep out the instance that would replace them.
+            // Failover instances must not block the local instance that would replace them.
             counted -= FailoverInstances.count(view, range);
         }
         if (counted < least) {

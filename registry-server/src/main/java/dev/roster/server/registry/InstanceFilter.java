@@ -5,27 +5,28 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which instances are wanted. Made by {@link #parse} or put together from parts. */
+/** A predicate on instances, created by {@link #parse} or composed from parts. */
 public sealed interface InstanceFilter {
 
     /** Every instance. */
     InstanceFilter EVERY = new All(List.of());
 
-    /** Tells whether an instance is wanted. */
     boolean matches(RegisteredInstance instance);
 
     /**
-     * Reads a filter: comparisons joined by {@code and}, {@code or}, {@code not} and parentheses.
+     * Parses a filter: comparisons joined by {@code and}, {@code or}, {@code not} and parentheses.
+     *
      * <ul>
-     * <li>{@code zone == "a"}, {@code zone != "a"}, {@code version like "1.*"}, where an asterisk stands for any characters.
-     * On the left: service, id, host, port, status, zone, cluster, version, or {@code metadata.name} (with a name that is no word:
-     * {@code metadata["a name"]}). What an instance does not have is equal to nothing. Quotes may be left out of a word.
-     * <li>{@code "canary" in tags}, {@code "canary" not in tags};
-     * <li>{@code healthy}, {@code secure}, {@code persistent}.
+     *   <li>{@code zone == "a"}, {@code zone != "a"}, {@code version like "1.*"}, where an asterisk stands for any
+     *       characters. On the left: service, id, host, port, status, zone, cluster, version, or {@code metadata.name}
+     *       (with a name that is no word: {@code metadata["a name"]}). A missing attribute equals no value. Single
+     *       words need no quotes.
+     *   <li>{@code "canary" in tags}, {@code "canary" not in tags};
+     *   <li>{@code healthy}, {@code secure}, {@code persistent}.
      * </ul>
      *
-     * @param field name of the argument that it comes from
-     * @throws InvalidArgumentException if it is none
+     * @param field the argument name for error messages
+     * @throws InvalidArgumentException if the syntax is invalid
      */
     static InstanceFilter parse(String field, String text) {
         return new FilterParser(field, text).parse();
@@ -73,11 +74,11 @@ public sealed interface InstanceFilter {
     }
 
     /**
-     * Those of a service that are named.
+     * Matches the listed instances of a service.
      *
      * @param service the service
      * @param ids which ones
-     * @param also what else must hold
+     * @param also an additional filter
      */
     record Listed(ServiceKey service, Set<InstanceId> ids, InstanceFilter also) implements InstanceFilter {
         public Listed {
@@ -91,7 +92,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** What an instance is or is not. */
+    /** A boolean property of an instance. */
     enum Flag implements InstanceFilter {
         HEALTHY, SECURE, PERSISTENT;
 
@@ -105,7 +106,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** All of several; none means every instance. */
+    /** Conjunction; an empty one matches every instance. */
     record All(List<InstanceFilter> parts) implements InstanceFilter {
         public All {
             parts = List.copyOf(parts);
@@ -117,7 +118,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** At least one of several. */
+    /** Disjunction. */
     record Any(List<InstanceFilter> parts) implements InstanceFilter {
         public Any {
             parts = List.copyOf(parts);
@@ -129,7 +130,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** The others. */
+    /** Negation. */
     record Not(InstanceFilter part) implements InstanceFilter {
         @Override
         public boolean matches(RegisteredInstance instance) {
@@ -137,7 +138,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** Those that have just this value. */
+    /** Matches an exact attribute value. */
     record Equal(Attribute attribute, String value) implements InstanceFilter {
         @Override
         public boolean matches(RegisteredInstance instance) {
@@ -145,7 +146,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** Those whose value is of a pattern. */
+    /** Matches an attribute against a wildcard pattern. */
     record Like(Attribute attribute, Wildcard pattern) implements InstanceFilter {
         @Override
         public boolean matches(RegisteredInstance instance) {
@@ -154,7 +155,7 @@ public sealed interface InstanceFilter {
         }
     }
 
-    /** Those that carry a tag. */
+    /** Matches instances that have a tag. */
     record Tagged(String tag) implements InstanceFilter {
         @Override
         public boolean matches(RegisteredInstance instance) {

@@ -26,22 +26,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes results of checks. Only a change of status is written, and another reason for a check that does not pass, from time to
- * time; what an instance reports again and again renews a lease, as heartbeats do. May be used by any thread; all methods but
- * {@link #isReported} and {@link #expire} wait for the store.
- *
- * <h2>How a report expires</h2>
- * Beside its instance a reported check has a key of its own, attached to a lease with the time to live of the check. A report
- * renews it. The key is gone when the lease has ended: {@link ExpiredCheckReports}, or else whoever judges the instance,
- * then records that the check is critical. So deadlines of reports are held back, and outlive members, as those of
- * instances do.
+ * Records health check results. Only status changes are written, plus, throttled, new output of a check that is not
+ * passing; a repeated report only renews a lease, like a heartbeat. Thread-safe; all methods except {@link #isReported}
+ * and {@link #expire} block on the store. <h2>How a report expires</h2> A TTL check has its own key, attached to a
+ * lease with the check's TTL, which each report renews. When the lease expires the key disappears, and
+ * {@link ExpiredCheckReports}, or else the member assigned to the instance, marks the check critical. Report deadlines
+ * therefore get self-preservation and survive member failures, like those of instances.
  */
 public final class InstanceHealth {
 
     /** Longest output of a report; of it {@link CheckState#MAX_OUTPUT_CHARACTERS} are kept. */
     public static final int MAX_OUTPUT_CHARACTERS = 4096;
 
-    /** What is told of a check for which its instance gives no reason. */
+    /** The output of a check whose instance gave no reason. */
     private static final String UNEXPLAINED = "the instance gave no reason";
 
     private static final String EXPIRED = "no report came in time";
@@ -53,10 +50,10 @@ public final class InstanceHealth {
     private final ReasonThrottle reasons;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells since when a check has its status
-     * @param random draws the ids of leases; must not repeat itself between members or after a restart
+     * @param clock timestamps status changes
+     * @param random generates lease ids; must not repeat across members or restarts
      */
     public InstanceHealth(Store store, InstantSource clock, RandomGenerator random) {
         this.store = store;
@@ -67,11 +64,11 @@ public final class InstanceHealth {
     }
 
     /**
-     * Takes a report of an instance on itself.
+     * Accepts a TTL check report from an instance.
      *
-     * @param output what to tell people, to {@value #MAX_OUTPUT_CHARACTERS} characters
-     * @throws InstanceNotFoundException if the instance is not registered (any more)
-     * @throws CheckNotFoundException if it has no such check that waits for reports
+     * @param output a human-readable reason, up to {@value #MAX_OUTPUT_CHARACTERS} characters
+     * @throws InstanceNotFoundException if the instance is not registered
+     * @throws CheckNotFoundException if it has no such TTL check
      */
     public void report(Caller caller, InstanceKey instance, CheckId check, CheckStatus status, String output) {
         caller.require(Role.APPLICATION, instance.service().place());
@@ -80,9 +77,9 @@ public final class InstanceHealth {
         if (!(known.check().method() instanceof CheckMethod.Report method)) {
             throw new CheckNotFoundException(instance, check);
         }
-        // Before the status: else it could be judged by a report that has expired.
+        // Renew before writing the status, or an expired report could overrule the new status.
         if (status != CheckStatus.CRITICAL && !renew(RegistryKeys.of(instance, check), method.ttl())) {
-            // The end of the report before may have been recorded meanwhile.
+            // The expiry of the previous report may have been recorded meanwhile.
             known = state(present(instance), check);
         }
         String said = output.isBlank() && status != CheckStatus.PASSING ? UNEXPLAINED : output;
@@ -92,8 +89,8 @@ public final class InstanceHealth {
     }
 
     /**
-     * Tells whether a result is worth a write. Another status always is; another reason for the same one is once a minute, for
-     * there are some that are never the same, such as how full a disk is.
+     * Returns whether a result is worth a write. A new status always is; new output only once a minute, because some
+     * output, such as disk usage, differs every time.
      */
     public boolean isNews(InstanceKey instance, CheckState known, CheckStatus status, String output) {
         return known.isChangedBy(status, output)
@@ -101,11 +98,11 @@ public final class InstanceHealth {
     }
 
     /**
-     * Records what came of a check.
+     * Records the result of a check.
      *
-     * @param check as it was when it was made: when it is another one by now nothing is recorded
-     * @return whether something else is known of the check than before
-     * @throws InstanceNotFoundException if the instance is not registered (any more)
+     * @param check the check as it was run; nothing is recorded if it has been redefined since
+     * @return whether the stored state changed
+     * @throws InstanceNotFoundException if the instance is not registered
      */
     public boolean record(InstanceKey instance, Check check, CheckStatus status, String output) {
         Instant now = clock.instant();
@@ -143,16 +140,16 @@ public final class InstanceHealth {
                 UpdateKey.keepingLease(key, InstanceRecord.write(after)))).thenApply(TxnResult::succeeded);
     }
 
-    /** Tells whether an instance stays out because it flapped, and has been steady for long enough since. */
+    /** Returns whether a flapping instance has been stable long enough to return. */
     public boolean isSteadyAgain(RegisteredInstance instance) {
         return instance.isFlapping() && instance.isSteadyAgain(clock.instant(), rules(instance.key()));
     }
 
     /**
-     * Lets an instance come back that stayed out because it flapped, if it has been steady for long enough since.
+     * Returns a flapping instance to traffic if it has been stable long enough.
      *
-     * @return whether it comes back
-     * @throws InstanceNotFoundException if the instance is not registered (any more)
+     * @return whether it returned
+     * @throws InstanceNotFoundException if the instance is not registered
      */
     public boolean settle(InstanceKey instance) {
         Instant now = clock.instant();
@@ -165,7 +162,7 @@ public final class InstanceHealth {
         return new RegistryView(store.view()).flapRules(instance.service());
     }
 
-    /** Tells whether a report on a check holds, as this member's replica shows it. */
+    /** Returns whether the local replica has an unexpired report for a check. */
     public boolean isReported(InstanceKey instance, CheckId check) {
         return store.view().find(RegistryKeys.of(instance, check)).isPresent();
     }
@@ -196,7 +193,7 @@ public final class InstanceHealth {
                 .orElseThrow(() -> new CheckNotFoundException(instance.key(), check));
     }
 
-    /** Returns whether the report before still held. */
+    /** Returns whether the previous report was still valid. */
     private boolean renew(Key key, Duration ttl) {
         LeaseId known = store.view().find(key).map(KeyValue::lease).orElse(LeaseId.NONE);
         if (!known.isNone() && Outcome.await(store.keepAlive(Set.of(known))).isEmpty()) {

@@ -21,14 +21,14 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 /**
- * Remembers what happened to instances, in this member's memory. It follows the store as any watcher does, so no write waits for it;
- * heartbeats write nothing, and cost it nothing. {@link #follow} and {@link #close} are for one thread; the rest may be used by any.
+ * Keeps the recent history of instances in this member's memory. It is an ordinary store watcher, so no write waits for
+ * it, and heartbeats cost it nothing. Call {@link #follow} and {@link #close} from one thread; the rest is thread-safe.
  */
 public final class InstanceHistory implements AutoCloseable {
-    /** Most changes of one service, so that one that flaps does not push out those of the others. */
+    /** Per-service limit, so that a flapping service does not evict the history of others. */
     static final int MAX_OF_A_SERVICE = 100;
 
-    /** Most changes in all: about 10 MB. Beyond them the service is forgotten that has been quiet for longest. */
+    /** Total limit, about 10 MB. Beyond it, the least recently changed service is evicted. */
     private static final int MAX_CHANGES = 20_000;
 
     private final Store store;
@@ -44,7 +44,7 @@ public final class InstanceHistory implements AutoCloseable {
     private @Nullable CompletableFuture<ReadView> present;
     private @Nullable Watch watch;
 
-    /** Makes it; nothing is remembered until {@link #follow} is called. */
+    /** Creates an empty history; recording starts with {@link #follow}. */
     public InstanceHistory(Store store, InstantSource clock) {
         this(store, clock, MAX_CHANGES);
     }
@@ -56,8 +56,8 @@ public final class InstanceHistory implements AutoCloseable {
     }
 
     /**
-     * Begins to follow the store, or begins anew when that has got too far ahead. To be called again and again; it does not wait. It
-     * begins once the replica has caught up, so that old changes are not taken for new ones.
+     * Starts watching the store, or restarts after a compaction. Call it periodically; it does not block. The watch
+     * starts once the replica has caught up, so that old changes are not recorded as new.
      */
     public void follow() {
         if (isFollowing()) {
@@ -76,19 +76,19 @@ public final class InstanceHistory implements AutoCloseable {
         }
     }
 
-    /** Returns since when changes are followed without a gap; now, if they are not. */
+    /** Returns since when the history has no gap; now, if the store is not being watched. */
     public synchronized Instant since() {
         return followedSince == null ? clock.instant() : followedSince;
     }
 
-    /** Returns what is remembered of a service. */
+    /** Returns the history of a service. */
     public synchronized Remembered of(Caller caller, ServiceKey service) {
         caller.require(Role.READER, service.place());
         Remembered known = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
         return new Remembered(later(known.since(), since()), known.changes());
     }
 
-    /** Returns what is remembered of the services of a namespace that changed last, of those that the caller may read. */
+    /** Returns the histories of the namespace's most recently changed services that the caller may read. */
     public synchronized List<Remembered> latest(Caller caller, NamespaceName namespace, int limit) {
         return services.reversed().entrySet().stream()
                 .filter(one -> one.getKey().namespace().equals(namespace)

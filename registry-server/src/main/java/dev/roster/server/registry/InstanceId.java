@@ -4,7 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NameForm;
 
 /**
- * Names an instance within its service; chosen by the instance, and the same again after a restart if it likes.
+ * Identifies an instance within its service. The instance chooses it and may reuse it after a restart.
  *
  * @param value 1 to 128 letters, digits, dots, colons, hyphens and underscores, beginning and ending with a letter or a
  *     digit, so that {@code host:port} will do
@@ -12,7 +12,7 @@ import dev.roster.server.argument.NameForm;
 public record InstanceId(String value) implements Comparable<InstanceId> {
     static final NameForm FORM = NameForm.of(".:_-", 128);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code id}. */
+    /** Rejects any other form with {@link InvalidArgumentException}, field {@code id}. */
     public InstanceId {
         if (!FORM.accepts(value)) {
             throw new InvalidArgumentException("id", value,

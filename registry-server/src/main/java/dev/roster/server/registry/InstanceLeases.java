@@ -20,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the lease for a registration, and ends those that are left over. {@link ServiceCatalog} says why that is safe. Thread-safe. */
+/**
+ * Chooses the lease for a registration and revokes leftover ones. {@link ServiceCatalog} explains why that is safe.
+ * Thread-safe.
+ */
 final class InstanceLeases {
 
-    /** A registration that takes a tenth of its time to live renews the lease that it has kept once more. */
+    /** If a registration takes a tenth of its TTL, the reused lease is renewed again. */
     private static final int SLOW_PART = 10;
 
     private static final Logger log = LoggerFactory.getLogger(InstanceLeases.class);
@@ -33,9 +36,9 @@ final class InstanceLeases {
     private final RandomGenerator random;
 
     /**
-     * The lease that one attempt to register writes its key under.
+     * The lease for one registration attempt.
      *
-     * @param granted fails with the reason if a new lease is refused
+     * @param granted fails with the cause if a new lease is rejected
      * @param renewAgainAt null unless the instance had this lease before
      */
     record Choice(LeaseId id, CompletableFuture<?> granted, @Nullable Instant renewAgainAt) {}
@@ -71,20 +74,23 @@ final class InstanceLeases {
         return new Choice(drawn, store.grantWithNext(new GrantLease(drawn, ttl)), null);
     }
 
-    /** Tells whether a kept lease ran out during a slow write. Without a leader none ends, and the next one renews all. */
+    /**
+     * Returns whether a reused lease expired during a slow write. No lease expires without a leader, and a new leader
+     * renews all.
+     */
     boolean hasEnded(Choice lease) {
         Instant renewAgainAt = lease.renewAgainAt();
         return renewAgainAt != null && !clock.instant().isBefore(renewAgainAt) && renew(lease.id()) == Renewal.ENDED;
     }
 
-    /** Ends a lease whose key was not written, unless the instance had it before. */
+    /** Revokes a lease whose key was not written, unless the instance had it before. */
     void giveBack(Choice lease) {
         if (lease.renewAgainAt() == null) {
             abandon(lease.id());
         }
     }
 
-    /** Ends a lease that no key is attached to. It would end by itself: this only saves the store keeping it. */
+    /** Revokes a lease without keys. It would expire anyway; this only frees it sooner. */
     void abandon(LeaseId lease) {
         if (lease.isNone()) {
             return;

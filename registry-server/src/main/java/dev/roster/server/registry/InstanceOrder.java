@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order of instances. Those that are equal by it are ordered by id; those that do not have what it looks at come last.
+ * A sort order for instances. Ties are ordered by id; instances without the field come last.
  *
- * @param field what it looks at
+ * @param field the field to sort by
  * @param descending whether the greatest comes first
  */
 public record InstanceOrder(Field field, boolean descending) {
@@ -18,13 +18,13 @@ public record InstanceOrder(Field field, boolean descending) {
     /** The order of ids. */
     public static final InstanceOrder BY_ID = new InstanceOrder(Field.ID, false);
 
-    /** What an order looks at. */
+    /** The fields to sort by. */
     public enum Field {
         ID, STATUS, ZONE, CLUSTER, VERSION, WEIGHT, REGISTERED_AT
     }
 
     /**
-     * Reads an order: the name of a field in lower case, with a hyphen before it when the greatest comes first.
+     * Parses a lower-case field name, with a leading hyphen for descending order.
      *
      * @throws InvalidArgumentException if it is anything else, field {@code sort}
      */
@@ -38,7 +38,6 @@ public record InstanceOrder(Field field, boolean descending) {
                                 .collect(Collectors.joining(", ", "one of ", ", or one of them after a hyphen"))));
     }
 
-    /** Returns it as a comparator. */
     Comparator<RegisteredInstance> comparator() {
         Comparator<RegisteredInstance> byId = Comparator.comparing(instance -> instance.key().id());
         return switch (field) {

@@ -20,22 +20,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of an instance's key. Golden tests guard the bytes of each version:
+ * Encodes an instance. Golden tests guard the bytes of each version:
+ *
  * <ol>
- * <li>host, port, secure, ttl, zone, metadata, registeredAt;
- * <li>everything that there is but healthySince, which is statusSince, how steady it is, and checks by TLS or gRPC; the time
- * to live is absent of a persistent instance;
- * <li>behind the same: healthySince, whether it is damped, and when it changed;
- * <li>as 3, with the origin behind the checks, which may have a method and headers. Needs {@link DataVersion#ORIGINS}.
- * </ol>
- * The oldest version that can say it is written, so that members may be upgraded one by one.
+ *   <li>host, port, secure, ttl, zone, metadata, registeredAt;
+ *   <li>all fields except healthySince (read as statusSince), stability, and TLS or gRPC checks; a persistent instance
+ *       has no TTL;
+ *   <li>as 2, followed by healthySince, the damped flag and the times of health changes;
+ *   <li>as 3, with the origin after the checks, which may have a method and headers. Needs {@link DataVersion#ORIGINS}.
+ * </ol> The oldest version that can hold the instance is written, to allow rolling upgrades.
  */
 final class InstanceRecord {
     private static final int VERSION = 4;
 
     private InstanceRecord() {}
 
-    /** Returns what the members must have agreed on before a registration is written. */
+    /** Returns the data version that the members must agree on before this registration is written. */
     static DataVersion dataVersion(Registration registration) {
         return needsVersion4(registration) ? DataVersion.ORIGINS : DataVersion.FIRST;
     }
@@ -97,7 +97,7 @@ final class InstanceRecord {
         try {
             return reader.version() == 1 ? version1(stored, reader) : sinceVersion2(stored, reader);
         } catch (InvalidArgumentException | ArithmeticException e) {
-            // Nobody can have registered this: the caller who reads it has done nothing wrong.
+            // Stored data is corrupt: do not report it as the caller's invalid argument.
             throw reader.damaged("registration", 0, "makes no sense: " + e.getMessage());
         }
     }
@@ -152,7 +152,7 @@ final class InstanceRecord {
         ForeignRegistration declared = new ForeignRegistration(reader.text("service"), reader.text("id"),
                 reader.text("host"), port(reader),
                 reader.texts("tags"), reader.textMap("metadata"));
-        // The index keeps every instance, and all have the same few names of details.
+        // Interned, because the index holds every instance and all use the same few detail names.
         Map<String, String> details = new HashMap<>();
         reader.textMap("details").forEach((name, value) -> details.put(name.intern(), value));
         return new Origin(protocol.intern(), declared, details, Set.copyOf(reader.texts("aliases")));
@@ -198,7 +198,7 @@ final class InstanceRecord {
         return new OperatorOverrides(override, reader.flag("maintenance") ? maintenance(reader) : null);
     }
 
-    /** Writes what is also the record of a host. */
+    /** Also used for the host record. */
     static void write(ValueWriter writer, HostMaintenance maintenance) {
         writer.text(maintenance.host()).text(maintenance.reason()).text(maintenance.by()).instant(maintenance.at());
     }

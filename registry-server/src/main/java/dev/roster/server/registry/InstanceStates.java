@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Lets instances say how they are without saying again what they are: that one that was starting is ready, or that it is
- * about to leave. May be used by any thread; waits for the store.
+ * Lets an instance change its status without registering again, for example from starting to up, or to draining.
+ * Thread-safe; blocks on the store.
  */
 public final class InstanceStates {
     private final Store store;
@@ -18,9 +18,9 @@ public final class InstanceStates {
     private final InstantSource clock;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells since when an instance has its status
+     * @param clock timestamps status changes
      */
     public InstanceStates(Store store, InstantSource clock) {
         this.store = store;
@@ -29,12 +29,11 @@ public final class InstanceStates {
     }
 
     /**
-     * Replaces what an instance said of its status when it registered. What operators have decided still counts over it, and so
-     * does flapping.
+     * Replaces the registered status. Operator overrides and flap damping still take precedence.
      *
-     * @return the instance since then; unchanged, and at its earlier revision, if it said so before
-     * @throws InstanceNotFoundException if it is not registered (any more)
-     * @throws RegistrationContendedException if it was changed by others on every attempt
+     * @return the updated instance; unchanged and at its earlier revision if it already had this status
+     * @throws InstanceNotFoundException if it is not registered
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     public RegisteredInstance say(Caller caller, InstanceKey instance, InstanceStatus status) {
         caller.require(Role.APPLICATION, instance.service().place());

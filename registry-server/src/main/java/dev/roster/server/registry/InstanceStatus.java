@@ -2,29 +2,29 @@ package dev.roster.server.registry;
 
 import java.util.Locale;
 
-/** Whether an instance is to be called. */
+/** Whether an instance should receive traffic. */
 public enum InstanceStatus {
     /** Ready for its share of the traffic. */
     UP,
-    /** Ready, but something about it is not as it should be. */
+    /** Ready but degraded. */
     WARNING,
     /** Not ready yet. */
     STARTING,
-    /** About to leave: finishes what it has, and is to be given nothing new. */
+    /** About to leave: finishes running requests and should get no new ones. */
     DRAINING,
     /** Taken out of use on purpose. */
     OUT_OF_SERVICE,
     /** Unable to do its work. */
     DOWN;
 
-    /** Tells whether callers may be sent to it. */
+    /** Returns whether callers may be sent to it. */
     public boolean isHealthy() {
         return this == UP || this == WARNING;
     }
 
     /**
-     * Tells whether it is meant to be called, healthy or not. An instance that is starting, draining or out of service is
-     * not: so it neither counts for the protection of its service, nor is it offered for the sake of it.
+     * Returns whether it is meant to take traffic, healthy or not. Starting, draining and out-of-service instances are
+     * not: they do not count towards the protection threshold and are not returned under protection.
      */
     public boolean isMeantToServe() {
         return isHealthy() || this == DOWN;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Changes what is known of instances that are registered; how long they live stays as it is. */
+/** Updates registered instances without touching their leases. */
 final class InstanceUpdates {
     private final Store store;
 
@@ -18,7 +18,7 @@ final class InstanceUpdates {
     }
 
     /**
-     * What came of it.
+     * The result of an update.
      *
      * @param before the instance before
      * @param after the instance now; the same when there was nothing to change
@@ -26,11 +26,11 @@ final class InstanceUpdates {
     record Update(RegisteredInstance before, RegisteredInstance after) {}
 
     /**
-     * Changes an instance. The change is made anew from what is there when another change came first.
+     * Updates an instance, reapplying the change to the current state after a conflict.
      *
-     * @param change may throw; returning what it was given changes nothing and writes nothing
-     * @throws InstanceNotFoundException if it is not registered (any more)
-     * @throws RegistrationContendedException if it was changed by others on every attempt
+     * @param change may throw; if it returns its argument, nothing is written
+     * @throws InstanceNotFoundException if it is not registered
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     Update update(InstanceKey instance, UnaryOperator<RegisteredInstance> change) {
         List<Update> attempts = new ArrayList<>();

@@ -15,21 +15,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells callers where to send how much. Reads this member's replica. May be used by any thread.
+ * Computes load-balancing weights from the local replica. Thread-safe.
  *
  * <ul>
- * <li>Those who may be called are in the table, as {@link Discovery} chooses them: the healthy ones, and while the service is
- * protected those that are down, too. One that stays out because it flaps then has weight 0.
- * <li>An instance that has become healthy comes to its weight in tenths, over the slow start of the service: linearly, but for
- * the first tenth, which it has at once. Steps and not a slope, so that the table stays the same for a while.
- * <li>The caller's zone is preferred as long as those in it carry at least half of the weight of all that are meant to serve
- * there: a zone that has lost more, or has not warmed up yet, would not bear the traffic of its callers. Instances of other
- * zones then have weight 0.
+ *   <li>The table has the instances that {@link Discovery} selects: healthy ones and, while the service is protected,
+ *       those that are down. An instance kept out for flapping then has weight 0.
+ *   <li>A newly healthy instance ramps up to its weight in tenths over the service's slow start, linearly except that
+ *       it gets the first tenth at once. Steps keep the table stable for a while.
+ *   <li>The caller's zone is preferred while it carries at least half the weight of all instances meant to serve there;
+ *       with less, or before it has warmed up, it could not bear its callers' traffic. Instances of other zones then
+ *       have weight 0.
  * </ul>
  */
 public final class LoadBalancing {
 
-    /** In how many steps an instance comes to its weight. */
+    /** Number of slow-start steps. */
     static final int STEPS = 10;
 
     /** Share of its weight that a zone must carry to be preferred. */
@@ -39,9 +39,9 @@ public final class LoadBalancing {
     private final InstantSource clock;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells how far a slow start is; compared with the time that another member may have noted
+     * @param clock measures slow start, against timestamps that another member may have written
      */
     public LoadBalancing(Store store, InstantSource clock) {
         this.store = store;
@@ -49,9 +49,9 @@ public final class LoadBalancing {
     }
 
     /**
-     * Returns where a caller is to send how much.
+     * Returns the load-balancing table for a caller.
      *
-     * @param zone where the caller is, null if it does not say: then no zone is preferred
+     * @param zone the caller's zone; null to prefer none
      * @throws ServiceNotFoundException if the service has no instance and is not defined
      */
     public LoadBalancingTable table(Caller caller, ServiceKey key, @Nullable String zone) {
@@ -90,7 +90,7 @@ public final class LoadBalancing {
     private static Share share(RegisteredInstance instance, Duration slowStart, Instant now) {
         Duration healthy = Duration.between(instance.healthySince(), now);
         if (instance.isFlapping() && !instance.status().isHealthy()) {
-            // Only while the service is protected: it comes last of all that may be called.
+            // Only reached while the service is protected: a flapping instance is the last resort.
             return new Share(instance, 0, STEPS, null);
         }
         if (!instance.status().isHealthy() || slowStart.isZero() || healthy.compareTo(slowStart) >= 0) {
@@ -106,16 +106,16 @@ public final class LoadBalancing {
     }
 
     /**
-     * What an instance is to get.
+     * An instance's entry in the table.
      *
      * @param instance the instance
-     * @param weight its share of the traffic beside the others'; 0 means none as long as another has some
+     * @param weight its relative share of the traffic; 0 means none as long as another has some
      * @param steps how many of its {@link #STEPS} steps it has taken
      * @param next when it takes the next one, null if it has taken all
      */
     public record Share(RegisteredInstance instance, double weight, int steps, @Nullable Instant next) {
 
-        /** Tells whether it has not come to its weight yet. */
+        /** Returns whether it is still in slow start. */
         public boolean isSlowStart() {
             return next != null;
         }
@@ -130,13 +130,13 @@ public final class LoadBalancing {
     }
 
     /**
-     * Where callers of a service are to send how much.
+     * The load-balancing weights of a service.
      *
      * @param service the service
-     * @param protection whether instances that are down are among those to be called
-     * @param zone where the callers are, null if that was not said
+     * @param protection whether instances that are down are included
+     * @param zone the callers' zone, null if not given
      * @param zonePreferred whether only instances of that zone have a weight
-     * @param shares all that may be called, ordered by id
+     * @param shares all eligible instances, ordered by id
      */
     public record LoadBalancingTable(RegisteredService service, Protection protection, @Nullable String zone,
             boolean zonePreferred, List<Share> shares) {
@@ -144,15 +144,15 @@ public final class LoadBalancing {
             shares = List.copyOf(shares);
         }
 
-        /** Returns when it becomes another one although nobody changes anything, null if it does not. */
+        /** Returns when the next slow-start step changes the table, null if none is pending. */
         public @Nullable Instant changesAt() {
             return shares.stream().map(Share::next).filter(Objects::nonNull).min(Comparator.naturalOrder())
                     .orElse(null);
         }
 
         /**
-         * Returns what tells this table from every other for the same zone: the state of the service and the steps that are still
-         * to be taken, which become fewer with the time as long as that state is the same.
+         * Returns a tag that identifies this table within its zone: the service's state plus the remaining slow-start
+         * steps, which only decrease while that state is the same.
          */
         public String tag() {
             return service.tag() + "-" + shares.stream().mapToInt(share -> LoadBalancing.STEPS - share.steps()).sum();

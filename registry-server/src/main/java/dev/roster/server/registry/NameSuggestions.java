@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Finds names that somebody may have meant who has typed another one. */
+/** Suggests names that are similar to a mistyped one. */
 final class NameSuggestions {
 
-    /** Most names that are told. */
     private static final int MAX_NAMES = 5;
 
-    /** Longest text that is looked at: the work grows with it, for each name. */
+    /** Longer input gets no suggestions, since the cost per name grows with it. */
     private static final int MAX_TYPED = 40;
 
     private NameSuggestions() {}
@@ -19,7 +18,7 @@ final class NameSuggestions {
     private record Near(String name, int distance) {}
 
     /**
-     * Returns the nearest names: those with a part that becomes the text by few changes, one for each three of its characters.
+     * Returns the closest names: those with a substring within one edit per three typed characters.
      *
      * @param typed in lower case
      */
@@ -34,7 +33,7 @@ final class NameSuggestions {
                 .limit(MAX_NAMES).map(Near::name).toList();
     }
 
-    /** Returns by how many characters, more, less or other ones, a text differs from the part of a name that is most like it. */
+    /** Returns the smallest edit distance between the text and any substring of the name. */
     static int distance(String typed, String name) {
         int[] row = new int[name.length() + 1];
         for (int i = 1; i <= typed.length(); i++) {

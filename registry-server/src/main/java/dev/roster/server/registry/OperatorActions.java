@@ -16,21 +16,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets operators decide about instances: have a status, a weight or metadata count in place of what the instances say, or
- * remove them, one or all that a filter chooses. May be used by any thread; waits for the store.
+ * Lets operators override the status, weight or metadata of instances, or remove them, singly or by filter.
+ * Thread-safe; blocks on the store.
  */
 public final class OperatorActions {
 
-    /** Most instances that one action changes. */
+    /** Maximum number of instances that one action changes. */
     public static final int MAX_INSTANCES = 10_000;
 
     private final Store store;
     private final InstanceChanges changes;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells since when an instance has its status
+     * @param clock timestamps status changes
      */
     public OperatorActions(Store store, InstantSource clock) {
         this.store = store;
@@ -41,15 +41,16 @@ public final class OperatorActions {
      * A change of an instance.
      *
      * @param before the instance before
-     * @param after the instance after it, null if it was removed; its revision says when, and is that of before in a preview
+     * @param after the instance after it, null if it was removed; has the revision of the change, or the old one in a
+     *     preview
      */
     public record Change(RegisteredInstance before, @Nullable RegisteredInstance after) {}
 
     /**
      * Changes of instances.
      *
-     * @param revision the store revision that shows them, or that a preview looked at
-     * @param changes ordered by service and id; instances that an action leaves as they are are not among them
+     * @param revision the store revision that includes them, or that a preview read
+     * @param changes ordered by service and id; without unaffected instances
      */
     public record Changes(long revision, List<Change> changes) {
         public Changes {
@@ -58,10 +59,10 @@ public final class OperatorActions {
     }
 
     /**
-     * Does something to one instance.
+     * Applies an action to one instance.
      *
-     * @return at most one change; none when the instance is so already
-     * @throws InstanceNotFoundException if it is not registered (any more)
+     * @return at most one change; none if the action has no effect
+     * @throws InstanceNotFoundException if it is not registered
      */
     public Changes apply(Caller caller, InstanceKey instance, InstanceAction action) {
         caller.require(Role.EDITOR, instance.service().place());
@@ -72,7 +73,7 @@ public final class OperatorActions {
     }
 
     /**
-     * Tells what would be done to all instances of a namespace that a filter chooses, and does nothing.
+     * Dry run of an action on all matching instances of a namespace.
      *
      * @throws InvalidArgumentException if the filter chooses more than {@value #MAX_INSTANCES}
      */
@@ -83,12 +84,12 @@ public final class OperatorActions {
     }
 
     /**
-     * Does something to all instances of a namespace that a filter chooses. It is done in parts of up to
-     * {@value InstanceChanges#MAX_TOGETHER} instances, each wholly or not at all. An instance that has changed meanwhile is
-     * looked at again, and left alone when the filter does not choose it any more.
+     * Applies an action to all matching instances of a namespace, in atomic batches of up to
+     * {@value InstanceChanges#MAX_TOGETHER}. An instance that changed meanwhile is re-read, and skipped if it no longer
+     * matches.
      *
      * @throws InvalidArgumentException if the filter chooses more than {@value #MAX_INSTANCES}
-     * @throws RegistrationContendedException if an instance was changed by others on every attempt; some may be changed
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change; earlier batches stay applied
      */
     public Changes applyToAll(Caller caller, NamespaceName namespace, InstanceFilter filter, InstanceAction action) {
         caller.requireSomewhere(Role.EDITOR, namespace, Kind.SERVICES);

@@ -6,31 +6,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people have decided about an instance.
+ * What operators have set for an instance.
  *
- * @param override what an operator says of it, null if nothing
- * @param maintenance set while its host is being worked on, otherwise null
+ * @param override the override, null if none
+ * @param maintenance set while its host is in maintenance, otherwise null
  */
 public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable HostMaintenance maintenance) {
 
-    /** Nothing was decided. */
     public static final OperatorOverrides NONE = new OperatorOverrides(null, null);
 
-    /** Returns the same with maintenance of the host, null for none. */
+    /** Returns a copy with maintenance of the host, null for none. */
     OperatorOverrides during(@Nullable HostMaintenance other) {
         return new OperatorOverrides(override, other);
     }
 
     /**
-     * What an operator says of an instance, which counts instead of what the instance and its checks say. It stays when the
-     * instance registers again, and goes with it when it is gone.
+     * Values that take precedence over the registration and its checks. They survive re-registration and are removed
+     * with the instance.
      *
-     * @param status the status that counts, null to leave it to the instance
-     * @param weight the weight that counts, null to leave it to the instance
-     * @param metadata entries that count beside those of the instance, and instead of those of the same name
+     * @param status the forced status, null for no override
+     * @param weight the forced weight, null for no override
+     * @param metadata entries merged over those of the instance
      * @param reason why, to {@value #MAX_REASON_CHARACTERS} characters, possibly empty
      * @param by name of the operator
-     * @param at when, by the clock of the member that took the request
+     * @param at when, by the receiving member's clock
      */
     public record OperatorOverride(@Nullable InstanceStatus status, @Nullable Double weight,
             Map<String, String> metadata,
@@ -39,7 +38,7 @@ public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable H
         /** Longest reason: a sentence and the number of a ticket. */
         public static final int MAX_REASON_CHARACTERS = 200;
 
-        /** Refuses what is out of range, and what says nothing, with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values and empty overrides with {@link InvalidArgumentException}. */
         public OperatorOverride {
             if (status == null && weight == null && metadata.isEmpty()) {
                 throw new InvalidArgumentException("status", null, "at least one of status, weight and metadata");
@@ -54,16 +53,16 @@ public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable H
     }
 
     /**
-     * Says that a host is being worked on, so that nothing on it is to be called.
+     * Marks a host as in maintenance, so that its instances get no traffic.
      *
      * @param host the host, as the instances on it name it
      * @param reason why, to {@value OperatorOverride#MAX_REASON_CHARACTERS} characters, possibly empty
      * @param by name of the operator
-     * @param at since when, by the clock of the member that took the request
+     * @param at since when, by the receiving member's clock
      */
     public record HostMaintenance(String host, String reason, String by, Instant at) {
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public HostMaintenance {
             if (!HostName.isValid(host)) {
                 throw new InvalidArgumentException("host", host, "an IP address or DNS name of 1 to 253 characters");

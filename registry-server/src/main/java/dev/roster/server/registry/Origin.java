@@ -9,26 +9,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client of another registry said of an instance and Roster has no word for. Made by {@link ForeignRegistration#origin}. Whoever may read
- * the instance sees it.
+ * Data from another registry's client for which Roster has no field. Created by {@link ForeignRegistration#origin}.
+ * Visible to every caller who may read the instance.
  *
  * @param protocol label of the protocol by which it was registered
  * @param declared the client's spelling, with only that metadata which the traits cannot hold
- * @param details whatever else the protocol needs for its answers
+ * @param details other data that the protocol needs for its responses
  * @param aliases texts by which the protocol finds the instance, to {@value #MAX_ALIASES}; instances may share them
  */
 public record Origin(String protocol, ForeignRegistration declared, Map<String, String> details, Set<String> aliases) {
 
-    /** Most bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
+    /** Maximum number of bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
     public static final int MAX_BYTES = 65_536;
 
-    /** Most tags, most entries of metadata, and most details. */
+    /** Maximum number of tags, most entries of metadata, and most details. */
     public static final int MAX_ENTRIES = 256;
 
-    /** Most aliases: each is an entry in the index of every member. */
+    /** Maximum number of aliases: each is an entry in the index of every member. */
     public static final int MAX_ALIASES = 32;
 
-    /** Refuses what is out of bounds with {@link InvalidArgumentException}. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}. */
     public Origin {
         FreeText.checkName("protocol", protocol);
         long bytes = measure("service", declared.service()) + measure("id", declared.id())
@@ -48,14 +48,14 @@ public record Origin(String protocol, ForeignRegistration declared, Map<String, 
         return details.get(name);
     }
 
-    /** Returns the same with another value of a detail; null removes it. */
+    /** Returns a copy with another value of a detail; null removes it. */
     public Origin withDetail(String name, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(details);
         changed.compute(name, (_, _) -> value);
         return new Origin(protocol, declared, changed, aliases);
     }
 
-    /** Returns the same with other aliases. */
+    /** Returns a copy with other aliases. */
     public Origin withAliases(Set<String> other) {
         return new Origin(protocol, declared, details, other);
     }

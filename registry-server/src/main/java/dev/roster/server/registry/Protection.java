@@ -3,17 +3,17 @@ package dev.roster.server.registry;
 import java.util.Collection;
 
 /**
- * Whether so many instances of a service have failed at once that callers are given those that failed, too: then it is more
- * likely that the checks are wrong than that the instances are, and the few that are left would not bear the traffic (as in
- * Nacos, protection threshold). Instances that are not meant to serve do not count.
+ * The protection threshold, as in Nacos: if too many instances fail at once, lookups return the failed ones too. The
+ * checks are then more likely wrong than the instances, and the few that are left could not bear the traffic. Instances
+ * that are not meant to serve do not count.
  *
- * @param threshold share of healthy instances below which it is so, 0 to 1; 0 means never
+ * @param threshold share of healthy instances below which protection is active, 0 to 1; 0 means never
  * @param healthy how many instances are healthy
  * @param serving how many are meant to serve, healthy or not
  */
 public record Protection(double threshold, int healthy, int serving) {
 
-    /** Counts the instances of a service. Those of another data center say nothing about the checks here. */
+    /** Counts the instances of a service, except failover instances, which say nothing about local checks. */
     public static Protection of(ServiceDefinition definition, Collection<RegisteredInstance> instances) {
         int healthy = 0;
         int serving = 0;
@@ -28,12 +28,12 @@ public record Protection(double threshold, int healthy, int serving) {
         return new Protection(definition.protectionThreshold(), healthy, serving);
     }
 
-    /** Tells whether callers may be sent to an instance of this status. */
+    /** Returns whether callers may be sent to an instance of this status. */
     public boolean lets(InstanceStatus status) {
         return isActive() ? status.isMeantToServe() : status.isHealthy();
     }
 
-    /** Tells whether callers are given all instances that are meant to serve. */
+    /** Returns whether lookups return all instances that are meant to serve. */
     public boolean isActive() {
         return healthy < threshold * serving;
     }

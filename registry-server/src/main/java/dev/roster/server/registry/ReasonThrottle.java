@@ -7,15 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How often the reason for a check's status may change while the status does not. Each member counts for itself, and may forget:
- * what comes of that is one more write. Thread-safe.
+ * Limits how often a check's output is rewritten while its status stays the same. The state is per member and may be
+ * evicted, which costs one extra write. Thread-safe.
  */
 final class ReasonThrottle {
 
-    /** Between two reasons. */
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** Most checks that are remembered. */
+    /** Maximum number of checks that are remembered. */
     static final int MAX_CHECKS = 10_000;
 
     private final InstantSource clock;
@@ -32,7 +31,7 @@ final class ReasonThrottle {
 
     private record Subject(InstanceKey instance, CheckId check) {}
 
-    /** Tells whether the last change is long enough ago. */
+    /** Returns whether the last change is long enough ago. */
     synchronized boolean mayChange(InstanceKey instance, CheckId check) {
         Instant last = changes.get(new Subject(instance, check));
         // A clock that was set back must not silence a check.

@@ -10,16 +10,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as the registry holds it.
+ * An instance as stored in the registry.
  *
  * @param key which one
- * @param registration what it said of itself
- * @param checks what came of its checks, in the order of the registration
- * @param interventions what people have decided about it
- * @param registeredAt when it said so, by the clock of the member that took the registration
- * @param statusSince since when it has its status, by the clock of the member that noted the change
- * @param healthySince when it became healthy the last time; when it was registered, if it never was
- * @param stability how often it has changed of late
+ * @param registration what it registered
+ * @param checks check results, in registration order
+ * @param interventions operator override and host maintenance
+ * @param registeredAt when it registered, by the receiving member's clock
+ * @param statusSince when its status last changed, by the recording member's clock
+ * @param healthySince when it last became healthy; the registration time if it never was
+ * @param stability its recent health changes
  * @param revision store revision of the last change of anything here
  */
 public record RegisteredInstance(InstanceKey key, Registration registration, List<CheckState> checks,
@@ -29,29 +29,29 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         checks = List.copyOf(checks);
     }
 
-    /** Returns an instance that is registered now, with its checks as they are before their first result. */
+    /** Returns a newly registered instance, with its checks in their initial state. */
     static RegisteredInstance of(InstanceKey key, Registration registration, Instant now) {
         return new RegisteredInstance(key, registration,
                 registration.checks().stream().map(check -> CheckState.initial(check, now)).toList(),
                 OperatorOverrides.NONE, now, now, now, Stability.STEADY, 0);
     }
 
-    /** Returns the status that counts. */
+    /** Returns the effective status. */
     public InstanceStatus status() {
         return verdict().status();
     }
 
-    /** Returns who says so. */
+    /** Returns what determines the effective status. */
     public StatusSource statusSource() {
         return verdict().source();
     }
 
-    /** Tells whether it changes so often that it stays out until it is steady. */
+    /** Returns whether it is flapping and kept out of traffic until it is stable. */
     public boolean isFlapping() {
         return stability.damped();
     }
 
-    /** Returns how often it became healthy or ceased to be, within the window of its service that ended with the last change. */
+    /** Returns the number of health changes in the flap window that ended with the last change. */
     public int statusChanges() {
         return stability.changes().size();
     }
@@ -62,14 +62,14 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         return origin != null && origin.protocol().equals(protocol) ? origin : null;
     }
 
-    /** Returns the weight that counts. */
+    /** Returns the effective weight. */
     public double weight() {
         OperatorOverride override = interventions.override();
         Double weight = override == null ? null : override.weight();
         return weight == null ? registration.traits().weight() : weight;
     }
 
-    /** Returns the metadata that counts. */
+    /** Returns the effective metadata. */
     public Map<String, String> metadata() {
         OperatorOverride override = interventions.override();
         if (override == null || override.metadata().isEmpty()) {
@@ -81,14 +81,14 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     }
 
     /**
-     * Returns the same after it was registered again. Checks that are as before keep their results: a restart of the process
-     * makes nobody flap.
+     * Returns the state after re-registration. Unchanged checks keep their results, so a restart does not cause
+     * flapping.
      */
     RegisteredInstance registeredAgain(Registration again, Instant now, FlapRules rules) {
         return registered(again, now, now, rules);
     }
 
-    /** Returns the same after a part of its registration was changed. */
+    /** Returns a copy with an amended registration. */
     RegisteredInstance amended(Registration other, Instant now, FlapRules rules) {
         return registered(other, registeredAt, now, rules);
     }
@@ -103,13 +103,13 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
                 rules);
     }
 
-    /** Returns the same after it has said that it has another status. */
+    /** Returns a copy with another self-reported status. */
     RegisteredInstance saying(InstanceStatus status, Instant now, FlapRules rules) {
         return counted(new RegisteredInstance(key, registration.withStatus(status), checks, interventions, registeredAt,
                 now, now, stability, revision), now, rules);
     }
 
-    /** Returns the same with another result of a check. */
+    /** Returns a copy with another result of a check. */
     RegisteredInstance withCheck(CheckId id, UnaryOperator<CheckState> change, Instant now, FlapRules rules) {
         List<CheckState> changed = checks.stream()
                 .map(state -> state.check().id().equals(id) ? change.apply(state) : state).toList();
@@ -117,18 +117,18 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
                 stability, revision), now, rules);
     }
 
-    /** Returns the same after people have decided something else about it. */
+    /** Returns a copy with other operator overrides. */
     RegisteredInstance with(OperatorOverrides other, Instant now) {
         return dated(
                 new RegisteredInstance(key, registration, checks, other, registeredAt, now, now, stability, revision));
     }
 
-    /** Tells whether it stays out because it flapped, and has been steady for long enough since. */
+    /** Returns whether it was flapping and has been stable long enough to return. */
     boolean isSteadyAgain(Instant now, FlapRules rules) {
         return stability.isOver(now, rules);
     }
 
-    /** Returns the same after it has become steady, if it has. */
+    /** Ends flap damping if the instance has been stable long enough. */
     RegisteredInstance settled(Instant now, FlapRules rules) {
         return isSteadyAgain(now, rules) ? dated(with(Stability.STEADY, now)) : this;
     }
@@ -138,13 +138,13 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
                 revision);
     }
 
-    /** Returns the same as of a revision. */
+    /** Returns a copy with another revision. */
     RegisteredInstance at(long atRevision) {
         return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,
                 stability, atRevision);
     }
 
-    /** Notes that it became healthy or ceased to be, unless its host is being worked on. */
+    /** Counts a health change for flap detection, unless the host is in maintenance. */
     private RegisteredInstance counted(RegisteredInstance changed, Instant now, FlapRules rules) {
         InstanceStatus before = own().status();
         InstanceStatus after = changed.own().status();
@@ -153,7 +153,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         return dated(turned ? changed.with(stability.changed(now, rules), now) : changed);
     }
 
-    /** Leaves the times of changes of status as they were where the status is the same, or as healthy as before. */
+    /** Keeps statusSince unless the status changed, and healthySince unless the instance became healthy. */
     private RegisteredInstance dated(RegisteredInstance changed) {
         boolean same = changed.status() == status();
         boolean becameHealthy = changed.status().isHealthy() && !status().isHealthy();
@@ -164,7 +164,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
 
     private record Verdict(InstanceStatus status, StatusSource source) {}
 
-    /** What people have decided counts first, then whether it flaps, and then what the instance and its checks say. */
+    /** Precedence: maintenance, operator override, flapping, then the instance's own status and checks. */
     private Verdict verdict() {
         if (interventions.maintenance() != null) {
             return new Verdict(InstanceStatus.OUT_OF_SERVICE, StatusSource.MAINTENANCE);
@@ -180,7 +180,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
                 : own;
     }
 
-    /** The instance's own word counts when it says that it is not to be called, and otherwise the worst of its checks. */
+    /** A self-reported unhealthy status wins; otherwise the worst check decides. */
     private Verdict own() {
         InstanceStatus said = registration.status();
         if (!said.isHealthy()) {
@@ -200,7 +200,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         };
     }
 
-    /** Who says which status an instance has. */
+    /** What determines the status of an instance. */
     public enum StatusSource {
         /** The instance itself. */
         REGISTERED,
@@ -210,7 +210,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         OVERRIDDEN,
         /** The maintenance of its host. */
         MAINTENANCE,
-        /** It is well, but has changed so often that it stays out until it is steady. */
+        /** It is healthy, but kept out of traffic for flapping. */
         FLAPPING
     }
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A service at one revision.
  *
  * @param key which one
- * @param revision the store revision that this shows
- * @param defined what was said of it as a whole, null if nothing was
+ * @param revision the store revision of this view
+ * @param defined its definition, null if it has none
  * @param instances ordered by id
  */
 public record RegisteredService(ServiceKey key, long revision, @Nullable DefinedService defined,
@@ -18,20 +18,19 @@ public record RegisteredService(ServiceKey key, long revision, @Nullable Defined
         instances = List.copyOf(instances);
     }
 
-    /** Tells whether there is such a service: it is defined, or has an instance. */
+    /** Returns whether there is such a service: it is defined, or has an instance. */
     public boolean exists() {
         return defined != null || !instances.isEmpty();
     }
 
-    /** Returns whether failures of its instances are taken for those of the checks. */
+    /** Returns the state of the protection threshold. */
     public Protection protection() {
         return Protection.of(definition(), instances);
     }
 
     /**
-     * Returns what tells this state of the service from every other: its latest revision and the number of what it consists
-     * of. That is enough because a revision is never used twice: two states with the same latest revision differ only by what
-     * was removed in between, and so in number.
+     * Returns a tag that identifies this state of the service: its latest revision and its number of keys. Revisions
+     * are never reused, so two states with the same latest revision differ only by removals, and thus in number.
      */
     public String tag() {
         long latest = instances.stream().mapToLong(RegisteredInstance::revision).max().orElse(0);
@@ -41,7 +40,7 @@ public record RegisteredService(ServiceKey key, long revision, @Nullable Defined
                 : Math.max(latest, whole.revision()) + "-" + (instances.size() + 1);
     }
 
-    /** Returns what holds for it as a whole. */
+    /** Returns its definition, or the default one. */
     public ServiceDefinition definition() {
         return defined == null ? ServiceDefinition.DEFAULT : defined.definition();
     }
@@ -50,9 +49,9 @@ public record RegisteredService(ServiceKey key, long revision, @Nullable Defined
      * The definition of a service as the registry holds it.
      *
      * @param key which service
-     * @param definition what was said of it
-     * @param definedBy name of the user who said so
-     * @param definedAt when, by the clock of the member that took the request
+     * @param definition the definition
+     * @param definedBy name of the user who defined it
+     * @param definedAt when, by the receiving member's clock
      * @param revision store revision of the definition
      */
     public record DefinedService(ServiceKey key, ServiceDefinition definition, String definedBy, Instant definedAt,

@@ -10,26 +10,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said of an instance when it is registered, by itself or on its behalf.
+ * The data with which an instance is registered, by itself or on its behalf.
  *
  * @param endpoint where consumers reach it
- * @param ttl how long it lives without a heartbeat, {@link GrantLease#MIN_TTL} to {@link GrantLease#MAX_TTL}; null for a
- *     persistent one, which sends none and lives until it is removed
- * @param status how it says it is
- * @param traits what tells it from others
- * @param checks how it is watched, to {@value #MAX_CHECKS}, each id once
- * @param origin what the client of another registry said besides; null if it was registered by the API
+ * @param ttl how long it lives without a heartbeat, {@link GrantLease#MIN_TTL} to {@link GrantLease#MAX_TTL}; null for
+ *     a persistent one, which sends none and lives until it is removed
+ * @param status its self-reported status
+ * @param traits attributes for selection and load balancing
+ * @param checks health checks, up to {@value #MAX_CHECKS}, with unique ids
+ * @param origin extra data from another registry's client; null if registered through the API
  */
 public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceStatus status, Traits traits,
         List<Check> checks, @Nullable Origin origin) {
 
-    /** Time to live of an instance that does not say: three heartbeats of the usual 10 s. */
+    /** The default TTL: three heartbeats at the usual 10 s. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
-    /** Most checks of an instance: each is work for a member, again and again. */
+    /** Maximum number of checks per instance; each is recurring work for a member. */
     public static final int MAX_CHECKS = 8;
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}, which names the component. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}, which names the field. */
     public Registration {
         if (ttl != null && (ttl.compareTo(GrantLease.MIN_TTL) < 0 || ttl.compareTo(GrantLease.MAX_TTL) > 0)) {
             throw new InvalidArgumentException("ttl", ttl, GrantLease.MIN_TTL + " (1 second) to " + GrantLease.MAX_TTL
@@ -48,40 +48,40 @@ public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceSt
         checks = List.copyOf(checks);
     }
 
-    /** Makes a registration without an origin. */
+    /** Creates a registration without an origin. */
     public Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceStatus status, Traits traits,
             List<Check> checks) {
         this(endpoint, ttl, status, traits, checks, null);
     }
 
-    /** Makes a registration of an instance that is up and says little of itself. */
+    /** Creates a registration with status UP, the default weight and no checks. */
     public Registration(String host, int port, boolean secure, Duration ttl, @Nullable String zone,
             Map<String, String> metadata) {
         this(new Endpoint(host, port, secure, Map.of()), ttl, InstanceStatus.UP,
                 new Traits(zone, null, null, List.of(), Traits.DEFAULT_WEIGHT, metadata), List.of());
     }
 
-    /** Returns the same with another status. */
+    /** Returns a copy with another status. */
     public Registration withStatus(InstanceStatus other) {
         return new Registration(endpoint, ttl, other, traits, checks, origin);
     }
 
-    /** Returns the same with other traits. */
+    /** Returns a copy with other traits. */
     public Registration withTraits(Traits other) {
         return new Registration(endpoint, ttl, status, other, checks, origin);
     }
 
-    /** Returns the same with other checks. */
+    /** Returns a copy with other checks. */
     public Registration withChecks(List<Check> other) {
         return new Registration(endpoint, ttl, status, traits, other, origin);
     }
 
-    /** Returns the same with another origin. */
+    /** Returns a copy with another origin. */
     public Registration withOrigin(@Nullable Origin other) {
         return new Registration(endpoint, ttl, status, traits, checks, other);
     }
 
-    /** Tells whether the instance lives until it is removed. */
+    /** Returns whether the instance lives until it is removed. */
     public boolean isPersistent() {
         return ttl == null;
     }

@@ -9,21 +9,21 @@ import dev.roster.server.store.KeyValue;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells those who follow the store what concerns the registry. */
+/** Key ranges and event decoding for watchers of the registry. */
 public final class RegistryChanges {
     private RegistryChanges() {}
 
-    /** Returns what to follow to learn all changes of a service: of its definition and its instances. */
+    /** Returns the range to watch for a service's definition and instances. */
     public static KeyRange range(ServiceKey service) {
         return RegistryKeys.all(service);
     }
 
-    /** Returns what to follow to learn all changes of the services of a namespace. */
+    /** Returns the range to watch for the services of a namespace. */
     public static KeyRange range(NamespaceName namespace) {
         return RegistryKeys.all(namespace);
     }
 
-    /** Returns what to follow to learn all changes of all services. */
+    /** Returns the range to watch for all services. */
     public static KeyRange everything() {
         return RegistryKeys.all();
     }
@@ -33,7 +33,7 @@ public final class RegistryChanges {
         return RegistryKeys.service(key);
     }
 
-    /** Returns what a change of a key means for a service, empty if the key is not that of a definition. */
+    /** Decodes a key event, empty if the key is not a service definition. */
     public static Optional<ServiceEvent> decodeService(KeyEvent event) {
         if (!RegistryKeys.all().contains(event.key()) || !RegistryKeys.isDefinition(event.key())) {
             return Optional.empty();
@@ -43,7 +43,7 @@ public final class RegistryChanges {
                 current == null ? null : ServiceRecord.read(current)));
     }
 
-    /** Returns what a change of a key means for an instance, empty if the key is not that of an instance. */
+    /** Decodes a key event, empty if the key is not an instance. */
     public static Optional<InstanceEvent> decodeInstance(KeyEvent event) {
         if (!RegistryKeys.all().contains(event.key()) || RegistryKeys.isDefinition(event.key())) {
             return Optional.empty();

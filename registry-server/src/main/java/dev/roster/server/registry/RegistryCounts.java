@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what this member's replica shows, for metrics, and says in the log which services are protected. It reads only the
- * services that have changed since the last count. {@link #count} is to be called by one thread, now and then.
+ * Computes registry metrics from the local replica and logs which services are protected. Reads only the services that
+ * changed since the last count. Call {@link #count} periodically from one thread.
  */
 public final class RegistryCounts {
     private static final Logger log = LoggerFactory.getLogger(RegistryCounts.class);
@@ -29,11 +29,7 @@ public final class RegistryCounts {
     private final Map<ServiceKey, OfService> services = new HashMap<>();
     private @Nullable Revision counted;
 
-    /**
-     * Makes it.
-     *
-     * @param meters asks for the numbers of the last count
-     */
+    /** Registers the gauges, which show the last count. */
     public RegistryCounts(Store store, MeterRegistry meters) {
         this.store = store;
         Gauge.builder("roster.registry.services", this, census -> census.counts.services())
@@ -77,7 +73,7 @@ public final class RegistryCounts {
         }
     }
 
-    /** Returns null if that is not known. */
+    /** Returns null if the changes are unknown. */
     private @Nullable Set<ServiceKey> changedSinceTheLastCount(ReadView view) {
         Revision last = counted;
         if (last == null) {

@@ -2,7 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
 
-/** Why the registry did not do what it was asked. Nothing was changed. */
+/** A rejected registry operation. Nothing was changed. */
 public abstract sealed class RegistryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -23,12 +23,10 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.check = check;
         }
 
-        /** Returns the instance. */
         public InstanceKey instance() {
             return instance;
         }
 
-        /** Returns the check. */
         public CheckId check() {
             return check;
         }
@@ -45,7 +43,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.instance = instance;
         }
 
-        /** Returns the instance. */
         public InstanceKey instance() {
             return instance;
         }
@@ -64,7 +61,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.maxInstances = maxInstances;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
@@ -75,7 +71,7 @@ public abstract sealed class RegistryException extends RuntimeException {
         }
     }
 
-    /** Others registered or deregistered the instance again and again at the same time. */
+    /** Every attempt lost to a concurrent registration or deregistration of the instance. */
     public static final class RegistrationContendedException extends RegistryException {
         private static final long serialVersionUID = 1L;
 
@@ -86,7 +82,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.instance = instance;
         }
 
-        /** Returns the instance. */
         public InstanceKey instance() {
             return instance;
         }
@@ -103,7 +98,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.service = service;
         }
 
-        /** Returns the service. */
         public ServiceKey service() {
             return service;
         }
@@ -120,7 +114,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.service = service;
         }
 
-        /** Returns the service. */
         public ServiceKey service() {
             return service;
         }
@@ -137,7 +130,6 @@ public abstract sealed class RegistryException extends RuntimeException {
             this.namespace = namespace;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }

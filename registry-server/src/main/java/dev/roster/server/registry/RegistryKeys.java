@@ -22,18 +22,18 @@ final class RegistryKeys {
         return Key.of(service(service));
     }
 
-    /** Returns the key that is there as long as a report on a check holds. */
+    /** Returns the key that exists while a check's report is valid. */
     static Key of(InstanceKey instance, CheckId check) {
         return Key.of(REPORTS + instance.service().namespace() + '/' + instance.service().name() + BEFORE_ID
                 + instance.id() + BEFORE_ID + check);
     }
 
-    /** Returns the range of all reports that hold. */
+    /** Returns the range of all valid reports. */
     static KeyRange reports() {
         return KeyRange.prefix(REPORTS);
     }
 
-    /** Reads which instance the key of a report is of. */
+    /** Returns the instance to which a report key belongs. */
     static InstanceKey reporter(Key report) {
         String text = report.utf8();
         return read(Key.of(ROOT + text.substring(REPORTS.length(), text.lastIndexOf(BEFORE_ID))));
@@ -74,7 +74,7 @@ final class RegistryKeys {
         return KeyRange.prefix(ROOT);
     }
 
-    /** Tells whether a key of the registry is that of the definition of a service, and not of an instance. */
+    /** Returns whether a key of the registry is that of the definition of a service, and not of an instance. */
     static boolean isDefinition(Key key) {
         String text = key.utf8();
         return text.charAt(text.length() - 1) == BEFORE_ID;
@@ -86,7 +86,7 @@ final class RegistryKeys {
         return new InstanceKey(service(text), new InstanceId(text.substring(text.indexOf(BEFORE_ID) + 1)));
     }
 
-    /** Reads which service a key is of, whether it is that of its definition or of an instance. */
+    /** Returns the service to which a definition key or instance key belongs. */
     static ServiceKey service(Key key) {
         return service(key.utf8());
     }

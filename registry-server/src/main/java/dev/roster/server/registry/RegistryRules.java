@@ -3,20 +3,19 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 
 /**
- * What the operators of the cluster allow instances.
+ * Operator-configured limits on registrations.
  *
- * @param maxInstances most instances of a namespace, 1 or more
- * @param unverifiedTls whether a check may have members speak TLS without verifying who answers
+ * @param maxInstances maximum number of instances per namespace, 1 or more
+ * @param unverifiedTls whether checks may skip TLS certificate verification
  */
 public record RegistryRules(int maxInstances, boolean unverifiedTls) {
 
-    /** Most instances of a namespace when the operators say nothing: twice those that the largest clusters were seen to have. */
+    /** The default limit per namespace: twice what the largest clusters have been seen to have. */
     public static final int DEFAULT_MAX_INSTANCES = 200_000;
 
-    /** What holds when the operators say nothing. */
     public static final RegistryRules DEFAULT = new RegistryRules(DEFAULT_MAX_INSTANCES, false);
 
-    /** Refuses what an instance may not ask for with {@link InvalidArgumentException}. */
+    /** Rejects a registration that breaks these rules with {@link InvalidArgumentException}. */
     void check(Registration registration) {
         for (Check check : registration.checks()) {
             CheckTls tls = check.method() instanceof CheckMethod.Call call ? call.tls() : null;

@@ -16,11 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The registry at one revision. Checks no access. May be used by any thread, as long as its view of the store. */
+/** The registry at one revision. Does no access check. Thread-safe, and valid as long as its store view. */
 public final class RegistryView {
     private final ReadView view;
 
-    /** Shows what a view of the store holds of the registry. */
     public RegistryView(ReadView view) {
         this.view = view;
     }
@@ -40,7 +39,7 @@ public final class RegistryView {
         return view.find(RegistryKeys.of(key)).map(ServiceRecord::read);
     }
 
-    /** Returns when instances of a service are taken to flap. */
+    /** Returns the flap detection rules of a service. */
     FlapRules flapRules(ServiceKey key) {
         return findDefinition(key).map(defined -> defined.definition().flapping()).orElse(FlapRules.DEFAULT);
     }
@@ -50,7 +49,7 @@ public final class RegistryView {
         return service(key, revision(), view.read(RegistryKeys.all(key), Integer.MAX_VALUE).keys());
     }
 
-    /** Returns a service of which all keys are known. */
+    /** Decodes a service from all its keys. */
     static RegisteredService service(ServiceKey key, long revision, List<KeyValue> keys) {
         @Nullable
         DefinedService defined = null;
@@ -65,14 +64,14 @@ public final class RegistryView {
         return new RegisteredService(key, revision, defined, instances);
     }
 
-    /** Shows every instance of every namespace, one after the other. */
+    /** Visits every instance of every namespace. */
     public void forEachInstance(Consumer<RegisteredInstance> consumer) {
         view.read(RegistryKeys.all(), Integer.MAX_VALUE).keys().stream()
                 .filter(stored -> !RegistryKeys.isDefinition(stored.key()))
                 .forEach(stored -> consumer.accept(InstanceRecord.read(stored)));
     }
 
-    /** Shows every service of every namespace, one after the other. */
+    /** Visits every service of every namespace. */
     public void forEachService(Consumer<RegisteredService> consumer) {
         KeyRange rest = RegistryKeys.all();
         Optional<ServiceKey> next = firstService(rest);
@@ -84,7 +83,7 @@ public final class RegistryView {
         }
     }
 
-    /** Shows every service of every namespace that has a definition and no instance, one after the other. */
+    /** Visits every service that has a definition but no instance, in all namespaces. */
     void forEachEmptyService(Consumer<DefinedService> consumer) {
         KeyRange rest = RegistryKeys.all();
         Optional<ServiceKey> next = firstService(rest);
@@ -114,8 +113,8 @@ public final class RegistryView {
      * Lists services.
      *
      * @param prefix what names must begin with, possibly empty
-     * @param after the service behind which to begin, null for the first
-     * @param wanted which of them to list; others are left out without a trace
+     * @param after the service after which to start, null for the first page
+     * @param wanted selects the services to list; others are silently skipped
      * @param limit most services wanted, 1 or more
      */
     public ServicePage services(NamespaceName namespace, String prefix, @Nullable ServiceName after,
@@ -166,7 +165,7 @@ public final class RegistryView {
                         .map(RegistryKeys::service);
     }
 
-    /** Returns what is left of a range behind all of a service. */
+    /** Returns the part of a range after a service's keys. */
     private static KeyRange behind(KeyRange range, ServiceKey service) {
         return behind(range, RegistryKeys.all(service));
     }

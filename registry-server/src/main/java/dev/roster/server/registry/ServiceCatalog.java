@@ -38,34 +38,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers, renews, deregisters and finds instances. May be used by any thread; methods that change something, and
- * {@link #renew}, wait for the store. Reads show this member's replica.
+ * Registers, renews, deregisters and finds instances. Thread-safe; writes and {@link #renew} block on the store. Reads
+ * use the local replica. <h2>Why no instance is left behind</h2> An instance is one key, attached to its own lease. A
+ * registration is a compare-and-set on that key. An existing instance with the same TTL keeps its lease, which is
+ * renewed first. Otherwise a new lease is granted in the same log entry, and the old one is revoked afterwards. A
+ * failure in between leaks nothing:
  *
- * <h2>Why no instance is left behind</h2>
- * An instance is one key, attached to a lease that belongs to it alone. A registration is a transaction that puts the key if it is
- * still as it was seen. An instance that is there, with the same time to live, keeps its lease, which is renewed first. Otherwise a
- * new lease is granted in the same entry of the log, and the one that it displaces is revoked afterwards. Whatever happens in between
- * leaves nothing that lives for ever:
  * <ul>
- * <li>after the grant: a lease without a key, which nobody renews; it ends with its time to live;
- * <li>after the transaction: the same holds of the displaced lease. When it ends, or is revoked, the key stays, because
- * it is attached to the new lease: a lease takes along only the keys that are attached to it at that moment;
- * <li>a transaction whose outcome is unknown and that is carried out late finds the key changed if another registration
- * was acknowledged meanwhile, and does nothing: the later acknowledged registration wins.
- * </ul>
- * Of two registrations at the same time the transactions are carried out one after the other. The second one's condition
- * fails; it looks again and then replaces the first. A lease is revoked only when it has no key and can never get one.
+ *   <li>after the grant: a lease without a key is never renewed and expires;
+ *   <li>after the transaction: so does the old lease. The key stays, because a lease deletes only the keys attached to
+ *       it when it ends;
+ *   <li>a transaction with an unknown outcome that is applied late fails its compare if another registration was
+ *       acknowledged meanwhile, so the later acknowledged registration wins.
+ * </ul> Of two concurrent registrations, the second fails its compare, re-reads and replaces the first. A lease is
+ * revoked only when it has no key and can never get one.
  *
- * <p>A heartbeat finds the lease through the key, so it renews whichever registration is in force; it writes nothing.
+ * <p>A heartbeat finds the lease through the key, so it renews the current registration; it writes nothing.
  *
  * <p>A persistent instance has no lease: its key lives until it is deleted, and a heartbeat does nothing.
  */
 public final class ServiceCatalog {
 
-    /** Most instances of a service: a list of them stays below some 5 MB of JSON. Racing registrations may exceed it. */
+    /**
+     * Maximum number of instances of a service: a list of them stays below some 5 MB of JSON. Racing registrations may
+     * exceed it.
+     */
     public static final int MAX_INSTANCES = 10_000;
 
-    /** Most instances renewed by one call: those of a host, or of a proxy for many. */
+    /** Maximum number of instances renewed by one call: those of a host, or of a proxy for many. */
     public static final int MAX_RENEWED_TOGETHER = 1000;
 
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");
@@ -80,17 +80,17 @@ public final class ServiceCatalog {
     private final Heartbeats heartbeats;
     private final InstanceUpdates updates;
 
-    /** Makes a catalog with {@link RegistryRules#DEFAULT}. */
+    /** Creates a catalog with {@link RegistryRules#DEFAULT}. */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random) {
         this(store, clock, random, RegistryRules.DEFAULT);
     }
 
     /**
-     * Makes the catalog.
+     * Creates the catalog.
      *
-     * @param clock tells when an instance was registered, and whether that took long
-     * @param random draws the ids of leases; must not repeat itself between members or after a restart
-     * @param rules what instances may ask for
+     * @param clock timestamps registrations and detects slow ones
+     * @param random generates lease ids; must not repeat across members or restarts
+     * @param rules limits on registrations
      */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules) {
         this.rules = rules;
@@ -103,12 +103,12 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Registers an instance, in place of one of the same id if there is one.
+     * Registers an instance, replacing any with the same id.
      *
      * @throws ServiceFullException if the service has {@link #MAX_INSTANCES} others
-     * @throws NamespaceFullException if the namespace has as many as its quota or {@link RegistryRules#maxInstances} allow; it is counted now and
-     *     then, so that a flood may exceed it for two seconds
-     * @throws RegistrationContendedException if the instance was changed by others on every attempt
+     * @throws NamespaceFullException if the namespace has as many as its quota or {@link RegistryRules#maxInstances}
+     *     allow; the count is cached, so a burst may exceed it for two seconds
+     * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     public Registered register(Caller caller, InstanceKey instance, Registration registration) {
         caller.require(Role.APPLICATION, instance.service().place());
@@ -137,12 +137,12 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Registers an instance as {@link #register} does, with a registration that depends on the one in force. A persistent one that is
-     * as before is not written again.
+     * Like {@link #register}, but derives the registration from the current one. An unchanged persistent registration
+     * is not rewritten.
      *
      * @param displaced an instance to remove in the same transaction, null for none
-     * @param isStale tells of an instance that is as before whether it needs a new time of registration all the same
-     * @param merge given the instance, null if there is none. It is asked again if that has changed meanwhile, or this replica was behind
+     * @param isStale whether an unchanged instance needs a new registration time anyway
+     * @param merge receives the current instance or null; called again after a conflict or if the replica was behind
      */
     public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
             Predicate<RegisteredInstance> isStale, Function<@Nullable RegisteredInstance, Registration> merge) {
@@ -164,16 +164,16 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Changes the registration in force. The instance keeps its lease, and unchanged checks keep their results.
+     * Changes the current registration. The instance keeps its lease, and unchanged checks keep their results.
      *
-     * @param change asked again if the instance has changed meanwhile; must leave host and time to live as they are
-     * @return the instance since then; nothing is written if it is as before
-     * @throws InstanceNotFoundException if it is not registered (any more)
+     * @param change called again after a conflict; must not change host or TTL
+     * @return the updated instance; nothing is written if it is unchanged
+     * @throws InstanceNotFoundException if it is not registered
      */
     public RegisteredInstance amend(Caller caller, InstanceKey instance,
             Function<RegisteredInstance, Registration> change) {
         caller.require(Role.APPLICATION, instance.service().place());
-        // A replica that is behind could take a change for none, and acknowledge it without writing.
+        // A stale replica could mistake the change for a no-op and acknowledge it without writing.
         FlapRules flapping = new RegistryView(Outcome.await(store.linearizableView())).flapRules(instance.service());
         return updates.update(instance, present -> {
             Registration before = present.registration();
@@ -186,14 +186,14 @@ public final class ServiceCatalog {
         }).after();
     }
 
-    /** Refuses a registration unless the rules allow it and all members can read it. */
+    /** Rejects a registration unless the rules allow it and all members can read it. */
     private Registration admit(Registration registration) {
         rules.check(registration);
         Outcome.await(store.agreeOn(InstanceRecord.dataVersion(registration)));
         return registration;
     }
 
-    /** Returns what is there, and refuses a new instance for which there is no room. */
+    /** Reads the current state, and rejects a new instance that would exceed a limit. */
     private Seen look(ReadView view, InstanceKey instance, Registration registration) {
         Seen seen = new Seen(view.find(RegistryKeys.of(instance)).orElse(null),
                 view.find(hostOf(instance, registration)).orElse(null));
@@ -218,9 +218,9 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Gives an instance its full time to live again.
+     * Renews the TTL of an instance.
      *
-     * @throws InstanceNotFoundException if it is not registered (any more); it has to register again
+     * @throws InstanceNotFoundException if it is not registered; it has to register again
      */
     public void renew(Caller caller, InstanceKey instance) {
         if (!renew(caller, List.of(instance)).isEmpty()) {
@@ -229,10 +229,10 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Gives many instances their full time to live again, for the price of little more than one.
+     * Renews many instances at little more than the cost of one.
      *
      * @param instances at most {@value #MAX_RENEWED_TOGETHER}
-     * @return those that are not registered (any more), which have to register again; in the order given
+     * @return those that are not registered, which have to register again; in the order given
      */
     public List<InstanceKey> renew(Caller caller, List<InstanceKey> instances) {
         instances.stream().map(InstanceKey::service).distinct()
@@ -248,7 +248,7 @@ public final class ServiceCatalog {
      * Removes an instance at once.
      *
      * @return the store revision of the removal
-     * @throws InstanceNotFoundException if it is not registered (any more)
+     * @throws InstanceNotFoundException if it is not registered
      */
     public long deregister(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
@@ -259,9 +259,9 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Removes an instance if it is there and something holds of it at that moment.
+     * Removes an instance if it exists and satisfies a condition.
      *
-     * @param condition first asked of this member's replica, so a change that it has not seen yet may save the instance
+     * @param condition first tested on the local replica, so a stale replica may spare the instance
      */
     public void deregisterIf(Caller caller, InstanceKey instance, Predicate<RegisteredInstance> condition) {
         caller.require(Role.APPLICATION, instance.service().place());
@@ -331,10 +331,10 @@ public final class ServiceCatalog {
         return new RegistryView(store.view());
     }
 
-    /** What is there: the instance, and the maintenance of its host. */
+    /** The stored keys of the instance and of its host's maintenance. */
     private record Seen(@Nullable KeyValue instance, @Nullable KeyValue host) {}
 
-    /** What came of one attempt: the registration, or what is there in place of what was expected. */
+    /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
 
     private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed) {
@@ -351,7 +351,7 @@ public final class ServiceCatalog {
             result = Outcome.await(store.commit(
                     GuardedWrite.ifUnchanged(key, seen.instance(), hostOf(which, registration), seen.host(), changes)));
         } catch (LeaseNotFoundException e) {
-            // The grant was refused, so its reason is the one to tell; or the lease has lapsed on the way: try again.
+            // If the grant was rejected, throw its cause. Otherwise the lease expired meanwhile: retry.
             Outcome.await(lease.granted());
             return new Attempt(null, seen);
         }
@@ -381,7 +381,7 @@ public final class ServiceCatalog {
     }
 
     /**
-     * What came of a registration.
+     * The result of a registration.
      *
      * @param instance the instance as it is now
      * @param replaced whether an instance of this id was registered before
@@ -389,11 +389,11 @@ public final class ServiceCatalog {
     public record Registered(RegisteredInstance instance, boolean replaced) {}
 
     /**
-     * Some of the services of a namespace at one revision.
+     * A page of the services of a namespace at one revision.
      *
-     * @param revision the store revision that this shows
+     * @param revision the store revision of this view
      * @param services ordered by name
-     * @param more whether others follow
+     * @param more whether another page follows
      */
     public record ServicePage(long revision, List<Entry> services, boolean more) {
         public ServicePage {
@@ -406,14 +406,14 @@ public final class ServiceCatalog {
          * @param key which one
          * @param instances how many it has
          * @param healthy how many of them are healthy
-         * @param definition what holds for it as a whole
-         * @param protection whether failures of its instances are taken for those of the checks
+         * @param definition its definition, or the default one
+         * @param protection the state of the protection threshold
          */
         public record Entry(ServiceKey key, int instances, int healthy, ServiceDefinition definition,
                 Protection protection) {}
 
         /**
-         * Where a page begins that is not the first.
+         * The start of a page after the first.
          *
          * @param revision the revision of the pages before
          * @param after the last service of the page before

@@ -7,40 +7,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said of a service as a whole. A service needs none: it exists while it has an instance.
+ * Service-level settings. They are optional: a service exists while it has an instance.
  *
- * @param protectionThreshold share of healthy instances, 0 to 1, below which callers are given all of them, because that many
- *     failures at once are rather those of the checks; 0 switches this off
- * @param owner who answers for it, 1 to {@value #MAX_OWNER_CHARACTERS} characters, null if that is not said
+ * @param protectionThreshold share of healthy instances, 0 to 1, below which lookups return failed ones too, because
+ *     the checks are then probably wrong; 0 disables this
+ * @param owner who is responsible, 1 to {@value #MAX_OWNER_CHARACTERS} characters, or null
  * @param persistent whether it stays when it has no instance
  * @param metadata free text by name, with the bounds of {@link Traits#metadata}
- * @param selectors filters by name, as {@link InstanceFilter#parse} reads them, for consumers that ask for a selection of
- *     the instances by its name: to {@value #MAX_SELECTORS}
- * @param slowStart within which an instance that has become healthy comes to its whole share of the traffic,
- *     {@link #MIN_SLOW_START} to {@link #MAX_SLOW_START}; zero gives it at once
- * @param flapping when its instances are taken to flap
+ * @param selectors named filters in the syntax of {@link InstanceFilter#parse}, up to {@value #MAX_SELECTORS}
+ * @param slowStart time for a newly healthy instance to reach its full weight, {@link #MIN_SLOW_START} to
+ *     {@link #MAX_SLOW_START}; zero disables it
+ * @param flapping the flap detection rules
  */
 public record ServiceDefinition(double protectionThreshold, @Nullable String owner, boolean persistent,
         Map<String, String> metadata, Map<String, String> selectors, Duration slowStart, FlapRules flapping) {
 
-    /** Shortest slow start beside none: in less time no connection gets warm. */
+    /** Shortest non-zero slow start; no connection warms up in less time. */
     public static final Duration MIN_SLOW_START = Duration.ofSeconds(1);
 
-    /** Longest slow start: what takes longer is no start. */
     public static final Duration MAX_SLOW_START = Duration.ofHours(1);
 
     /** Longest owner: a name, a team, an address. */
     public static final int MAX_OWNER_CHARACTERS = 200;
 
-    /** Most selectors: a consumer has to know them by heart. */
+    /** Kept small, because consumers must know selectors by name. */
     public static final int MAX_SELECTORS = 16;
 
     private static final NameForm SELECTOR_NAME = NameForm.of("._-", 63);
 
-    /** What holds for a service that nobody has defined. */
+    /** The settings of an undefined service. */
     public static final ServiceDefinition DEFAULT = new ServiceDefinition(0, null, false, Map.of(), Map.of());
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}, which names the component. */
+    /** Rejects out-of-range values with {@link InvalidArgumentException}, which names the field. */
     public ServiceDefinition {
         if (!(protectionThreshold >= 0 && protectionThreshold <= 1)) {
             throw new InvalidArgumentException("protectionThreshold", protectionThreshold, "0 to 1");
@@ -60,7 +58,7 @@ public record ServiceDefinition(double protectionThreshold, @Nullable String own
         }
     }
 
-    /** Makes a definition without slow start, and with the usual rules of flapping. */
+    /** Creates a definition without slow start and with the default flap rules. */
     public ServiceDefinition(double protectionThreshold, @Nullable String owner, boolean persistent,
             Map<String, String> metadata, Map<String, String> selectors) {
         this(protectionThreshold, owner, persistent, metadata, selectors, Duration.ZERO, FlapRules.DEFAULT);

@@ -20,17 +20,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Says what holds for services as a whole. Of two who define a service at the same time the later one wins. May be used by
- * any thread; methods that change something wait for the store. Reads show this member's replica.
+ * Manages service definitions; the last writer wins. Thread-safe; writes block on the store. Reads use the local
+ * replica.
  */
 public final class ServiceDefinitions {
     private final Store store;
     private final InstantSource clock;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells when a service was defined; nothing is decided by it
+     * @param clock timestamps definitions, for information only
      */
     public ServiceDefinitions(Store store, InstantSource clock) {
         this.store = store;
@@ -38,14 +38,14 @@ public final class ServiceDefinitions {
     }
 
     /**
-     * What came of it.
+     * The result of defining a service.
      *
      * @param service the service as it is defined now
      * @param replaced whether it was defined before
      */
     public record Defined(DefinedService service, boolean replaced) {}
 
-    /** Defines a service, in place of what was said of it before. */
+    /** Creates or replaces the definition of a service. */
     public Defined define(Caller caller, ServiceKey service, ServiceDefinition definition) {
         caller.require(Role.EDITOR, service.place());
         Key key = RegistryKeys.of(service);
@@ -58,7 +58,7 @@ public final class ServiceDefinitions {
     }
 
     /**
-     * Takes back what was said of a service. It stays as long as it has an instance.
+     * Removes the definition. The service remains as long as it has an instance.
      *
      * @return the store revision of the removal
      * @throws ServiceNotFoundException if it is not defined

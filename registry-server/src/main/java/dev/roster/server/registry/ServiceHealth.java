@@ -7,45 +7,45 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a service is, as far as a list tells it.
+ * The health summary of a service, for lists.
  *
  * @param key which one
- * @param concern the worst that is to be said of it, null if it is simply well
+ * @param concern its worst issue, null if it has none
  * @param instances how many it has
  * @param healthy how many of them take traffic
  * @param versions what they run
  * @param zones where they are
- * @param changedAt when something about it changed last, as far as what is there tells; null if nothing does
- * @param owner who answers for it, null if that was not said
- * @param words what a search looks at, in lower case
- * @param addresses what a search for instances looks at
+ * @param changedAt the latest timestamp in its current state; null if there is none
+ * @param owner its owner, or null
+ * @param words the text that a service search matches, in lower case
+ * @param addresses the text that an instance search matches
  */
 public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int instances, int healthy,
         Distribution versions,
         Distribution zones, @Nullable Instant changedAt, @Nullable String owner, String words,
         InstanceAddresses addresses) {
 
-    /** Returns whether it needs somebody. */
+    /** Returns whether it needs attention. */
     public Need need() {
         return concern == null ? Need.WELL : concern.kind().need();
     }
 
     /**
-     * How instances differ in something.
+     * The distribution of an attribute over instances.
      *
-     * @param values how many values there are; instances that say nothing have none
-     * @param most the most frequent of them, to {@value #MAX_PARTS}, first those of most instances
+     * @param values number of distinct values; instances without one are ignored
+     * @param most the most frequent values in descending order, up to {@value #MAX_PARTS}
      */
     public record Distribution(int values, List<Part> most) {
 
-        /** Most values that are told: a list has no room for more. */
+        /** Maximum number of values reported; a list has no room for more. */
         public static final int MAX_PARTS = 10;
 
         public Distribution {
             most = List.copyOf(most);
         }
 
-        /** Returns the most frequent values; those that are as frequent are in the order of the map. */
+        /** Returns the most frequent values; ties keep the order of the map. */
         public static Distribution of(Map<String, Integer> counts) {
             return new Distribution(counts.size(), counts.entrySet().stream()
                     .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_PARTS)

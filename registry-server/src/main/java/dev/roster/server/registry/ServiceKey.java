@@ -12,7 +12,7 @@ import dev.roster.server.security.AccessScope.Kind;
  */
 public record ServiceKey(NamespaceName namespace, ServiceName name) {
 
-    /** Returns where it is, for the decision who may do something to it. */
+    /** Returns its scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(Kind.SERVICES, namespace, name.value());
     }

@@ -12,7 +12,7 @@ import dev.roster.server.argument.NameForm;
 public record ServiceName(String value) implements Comparable<ServiceName> {
     static final NameForm FORM = NameForm.of("._-", 128);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code service}. */
+    /** Rejects any other form with {@link InvalidArgumentException}, field {@code service}. */
     public ServiceName {
         if (!FORM.accepts(value)) {
             throw new InvalidArgumentException("service", value,

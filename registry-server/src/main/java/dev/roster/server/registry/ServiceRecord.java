@@ -11,12 +11,12 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * The value of a service's key. Golden tests guard the bytes of each version:
+ * Encodes a service definition. Golden tests guard the bytes of each version:
+ *
  * <ol>
- * <li>everything but slowStart, which is zero, and the rules of flapping, which are the usual ones;
- * <li>the same, and these behind it.
- * </ol>
- * The oldest version that can say it is written, so that members may be upgraded one by one.
+ *   <li>all fields except slowStart (read as zero) and the flap rules (read as the default);
+ *   <li>as 1, followed by those two.
+ * </ol> The oldest version that can hold the definition is written, to allow rolling upgrades.
  */
 final class ServiceRecord {
     private static final int VERSION = 2;

@@ -3,12 +3,12 @@ package dev.roster.server.registry;
 /**
  * Something that instances have in common.
  *
- * @param kind in what they are alike
+ * @param kind the attribute
  * @param value the value
  */
 public record SharedTrait(Kind kind, String value) {
 
-    /** In what instances may be alike. */
+    /** The attributes that are compared. */
     public enum Kind {
         VERSION, ZONE, HOST
     }

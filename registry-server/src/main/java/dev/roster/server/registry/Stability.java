@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How steady an instance is. What counts is that it becomes healthy or ceases to be, by its own word or its checks; what
- * operators decide does not count, nor does starting and draining.
+ * Flap detection state. Only changes between healthy and unhealthy count, whether self-reported or from checks;
+ * operator overrides, starting and draining do not.
  *
- * @param changes when that was, oldest first, to {@value FlapRules#MAX_CHANGES} of them; by the clock of the member that noted
- *     each. Those before the window are forgotten at the next change
- * @param damped whether it stays out until nothing has changed for a while
+ * @param changes times of the changes, oldest first, up to {@value FlapRules#MAX_CHANGES}, each by the recording
+ *     member's clock. Those before the window are dropped at the next change
+ * @param damped whether it is kept out of traffic until it has been stable for a while
  */
 public record Stability(List<Instant> changes, boolean damped) {
 
@@ -21,7 +21,7 @@ public record Stability(List<Instant> changes, boolean damped) {
         changes = List.copyOf(changes);
     }
 
-    /** Returns the same after another change. */
+    /** Returns the state after another change. */
     Stability changed(Instant now, FlapRules rules) {
         if (rules.changes() == 0) {
             return STEADY;
@@ -35,7 +35,7 @@ public record Stability(List<Instant> changes, boolean damped) {
         return new Stability(kept, damped || kept.size() >= rules.changes());
     }
 
-    /** Tells whether it stays out, and nothing has changed for long enough. */
+    /** Returns whether it is damped and the quiet period has passed. */
     boolean isOver(Instant now, FlapRules rules) {
         return damped && (rules.changes() == 0 || changes.isEmpty()
                 || !changes.getLast().plus(rules.quiet()).isAfter(now));

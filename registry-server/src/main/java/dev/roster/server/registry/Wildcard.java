@@ -8,7 +8,6 @@ package dev.roster.server.registry;
  */
 public record Wildcard(String pattern) {
 
-    /** Tells whether a text is of the pattern. */
     public boolean matches(String text) {
         int at = 0;
         int next = 0;

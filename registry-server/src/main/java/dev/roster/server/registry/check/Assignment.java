@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who judges which instance, by rendezvous hashing: of all members the one whose hash together with the instance is the
- * greatest. The hash is written out because every member has to compute the same.
+ * Assigns instances to members by rendezvous hashing: the highest hash of member and instance wins. The hash is
+ * implemented here because all members must compute the same value.
  *
- * @param members names of those who judge
+ * @param members names of the members that run checks
  */
 record Assignment(Set<String> members) {
 
@@ -21,12 +21,12 @@ record Assignment(Set<String> members) {
         members = Set.copyOf(members);
     }
 
-    /** Tells whether a member judges an instance. */
+    /** Returns whether an instance is assigned to a member. */
     boolean isOf(String member, InstanceKey instance) {
         return judge(instance).filter(member::equals).isPresent();
     }
 
-    /** Returns who judges an instance, empty if there is nobody. */
+    /** Returns the assigned member, empty if there are no members. */
     Optional<String> judge(InstanceKey instance) {
         String text = instance.toString();
         return members.stream()
@@ -42,7 +42,7 @@ record Assignment(Set<String> members) {
         for (int i = 0; i < instance.length(); i++) {
             hash = (hash ^ instance.charAt(i)) * FNV_PRIME;
         }
-        // The last characters of FNV reach the upper bits hardly: mix as SplittableRandom does.
+        // FNV barely spreads the last characters to the upper bits, so mix as SplittableRandom does.
         hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
         hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
         return hash ^ (hash >>> 31);

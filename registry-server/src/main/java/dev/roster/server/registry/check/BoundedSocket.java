@@ -8,8 +8,8 @@ import java.net.Proxy;
 import java.net.Socket;
 
 /**
- * A connection of which nothing outlasts the deadline, by however small parts the peer sends; also below TLS, whose handshake
- * reads from here. Goes through no proxy: what was judged is called, and nothing else.
+ * A socket whose reads share one deadline, however slowly the peer sends, including during a TLS handshake. Uses no
+ * proxy, so it connects only to the address that the policy approved.
  */
 final class BoundedSocket extends Socket {
     private final Deadline deadline;

@@ -1,9 +1,9 @@
 package dev.roster.server.registry.check;
 
 /**
- * What members may be made to do by checks.
+ * Restrictions on active checks.
  *
- * @param addresses which addresses they may call
- * @param unverifiedTls whether they may speak TLS without verifying who answers
+ * @param addresses which addresses members may connect to
+ * @param unverifiedTls whether checks may skip TLS certificate verification
  */
 public record CallPolicy(AddressPolicy addresses, boolean unverifiedTls) {}

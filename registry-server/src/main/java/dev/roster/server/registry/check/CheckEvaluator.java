@@ -30,20 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges the checks of those instances that are this member's share: has those made that need a call, records that a report
- * has expired, removes instances that were critical for too long, and lets those come back that flapped and are steady now.
+ * Evaluates the checks of the instances assigned to this member: runs active checks, records expired reports, removes
+ * instances that were critical for too long, and ends flap damping.
  *
- * <p>{@link #tick} is to be called about once a second, by one thread. Nothing is recorded twice, and what could not be
- * recorded is tried again at the next tick.
- *
- * <h2>When a report has expired</h2>
- * A check that waits for reports and is not critical has a report that holds, or expires. If this member has seen one that
- * held, it has expired as soon as it is gone. If it has seen none, because the instance is new or was another member's share
- * until now, the instance is given a full time to live first, by this member's own clock.
+ * <p>Call {@link #tick} from one thread, about once a second. Nothing is recorded twice, and failed writes are retried
+ * on the next tick. <h2>When a report has expired</h2> This applies to TTL checks that are not yet critical. If this
+ * member has seen a valid report, the check expires as soon as that report is gone. If it has seen none, because the
+ * instance is new or was just reassigned, the instance first gets a full TTL on this member's clock.
  */
 public final class CheckEvaluator implements AutoCloseable {
 
-    /** Most changes recorded at the same time, so that a failure of thousands does not fill the store's queue. */
+    /** Limits concurrent writes, so that a mass failure does not fill the store's queue. */
     private static final int MAX_RECORDED_TOGETHER = 64;
 
     private static final Logger log = LoggerFactory.getLogger(CheckEvaluator.class);
@@ -63,15 +60,15 @@ public final class CheckEvaluator implements AutoCloseable {
     private volatile int share;
 
     /**
-     * Makes it.
+     * Creates the evaluator.
      *
      * @param self name of this member
-     * @param clock compared with the times in records to tell for how long a check was critical
-     * @param nanoTime measures the time that an instance is given
-     * @param random draws the ids of leases
-     * @param executor makes changes, each of which waits for the store
-     * @param meters told how many instances are this member's share, and what became of them
-     * @param policy what may be called, and how
+     * @param clock compared with stored timestamps to measure how long a check was critical
+     * @param nanoTime a monotonic clock for deadlines
+     * @param random generates lease ids
+     * @param executor runs the writes, which block on the store
+     * @param meters receives the number of assigned instances and the outcomes
+     * @param policy restrictions on active checks
      */
     public CheckEvaluator(Store store, InstanceHealth health, String self, InstantSource clock, LongSupplier nanoTime,
             RandomGenerator random, Executor executor, MeterRegistry meters, CallPolicy policy) {
@@ -100,14 +97,14 @@ public final class CheckEvaluator implements AutoCloseable {
     private record Subject(InstanceKey instance, Check check) {}
 
     /**
-     * Until when a report is waited for.
+     * The deadline for a report.
      *
-     * @param seen whether there was a report that held
-     * @param nanos when the wait is over if there was none
+     * @param seen whether a valid report was seen
+     * @param nanos the deadline if none was seen
      */
     private record Deadline(boolean seen, long nanos) {}
 
-    /** Looks at every instance of this member's share. */
+    /** Evaluates every instance assigned to this member. */
     public void tick() {
         try {
             runners.announce();
@@ -130,12 +127,12 @@ public final class CheckEvaluator implements AutoCloseable {
         leave();
     }
 
-    /** Counts a report whose end this member has recorded without judging its instance. */
+    /** Counts an expired report that this member recorded outside its own evaluation. */
     public void countExpired() {
         expired.increment();
     }
 
-    /** Says that this member judges no longer, until the next look. */
+    /** Withdraws this member from running checks until the next tick. */
     public void leave() {
         try {
             runners.leave();
@@ -163,7 +160,7 @@ public final class CheckEvaluator implements AutoCloseable {
         return changes;
     }
 
-    /** An instance that has just registered again is given its time anew: its check may not have been made since. */
+    /** Re-registration restarts the timer, because the check may not have run since. */
     private boolean isDead(RegisteredInstance instance, CheckState state) {
         Duration after = state.check().deregisterAfter();
         Instant since = state.since().isAfter(instance.registeredAt()) ? state.since() : instance.registeredAt();
@@ -219,7 +216,7 @@ public final class CheckEvaluator implements AutoCloseable {
         try {
             change.run();
         } catch (StoreException | InstanceNotFoundException | RegistrationContendedException e) {
-            // Gone, or changed by others, or no leader: the next tick judges anew.
+            // Instance gone, write conflict or no leader: the next tick evaluates again.
             log.debug("A change of a check is left to the next tick", e);
         }
     }

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances that have checks or flap, as this member's replica shows them, a moment late. {@link #follow} and {@link #close} are
- * for one thread; the rest may be used by any.
+ * The instances that have checks or are flapping, slightly behind the local replica. Call {@link #follow} and
+ * {@link #close} from one thread; the rest is thread-safe.
  */
 final class CheckedInstances implements AutoCloseable {
     private final Store store;
@@ -31,7 +31,7 @@ final class CheckedInstances implements AutoCloseable {
         this.store = store;
     }
 
-    /** Begins to follow the store, or begins anew when it has got too far ahead. */
+    /** Starts watching the store, or restarts after a compaction. */
     void follow() {
         if (!behind) {
             return;

@@ -4,16 +4,16 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** When a call must be over, however it goes. */
+/** The absolute deadline of a probe. */
 final class Deadline {
     private final LongSupplier nanoTime;
     private final long end;
 
     /**
-     * Begins now.
+     * Starts now.
      *
-     * @param nanoTime a clock that never jumps
-     * @param timeout until when from now
+     * @param nanoTime a monotonic clock
+     * @param timeout time until the deadline
      */
     Deadline(LongSupplier nanoTime, Duration timeout) {
         this.nanoTime = nanoTime;

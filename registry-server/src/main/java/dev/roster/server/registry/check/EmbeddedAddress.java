@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A way in which an IPv6 address stands for an IPv4 address, to which the network brings what is sent there. The mapped ones
- * (RFC 4291 section 2.5.5.2) are missing: Java reads those as IPv4 addresses by itself.
+ * A scheme that embeds an IPv4 address in an IPv6 address and routes to it. IPv4-mapped addresses (RFC 4291 section
+ * 2.5.5.2) are omitted, because Java parses them as IPv4.
  *
- * @param range which addresses do
- * @param certain whether no other way has the same range
- * @param places where the bytes of the IPv4 address are
+ * @param range the IPv6 range of the scheme
+ * @param certain whether no other scheme has the same range
+ * @param places offsets of the IPv4 bytes
  */
 record EmbeddedAddress(AddressRange range, boolean certain, List<Integer> places) {
 
@@ -18,7 +18,7 @@ record EmbeddedAddress(AddressRange range, boolean certain, List<Integer> places
             // IPv4-compatible (RFC 4291 section 2.5.5.1), IPv4-translated (RFC 2765 section 2.1), NAT64 (RFC 6052 section 2.1).
             form("::/96", true, 12, 13, 14, 15), form("::ffff:0:0:0/96", true, 12, 13, 14, 15),
             form("64:ff9b::/96", true, 12, 13, 14, 15),
-            // A network's own NAT64 (RFC 8215), which takes as many bits for itself as it likes (RFC 6052 section 2.2).
+            // Local-use NAT64 (RFC 8215), whose prefix length varies (RFC 6052 section 2.2).
             form("64:ff9b:1::/48", false, 6, 7, 9, 10), form("64:ff9b:1::/48", false, 7, 9, 10, 11),
             form("64:ff9b:1::/48", false, 9, 10, 11, 12), form("64:ff9b:1::/48", false, 12, 13, 14, 15),
             // 6to4 (RFC 3056 section 2).
@@ -37,7 +37,7 @@ record EmbeddedAddress(AddressRange range, boolean certain, List<Integer> places
                 for (int i = 0; i < embedded.length; i++) {
                     embedded[i] = address[form.places.get(i)];
                 }
-                // Of several forms one is meant, and the others find the zeros around it.
+                // Only one of several candidate forms is in use; the others read its zero padding.
                 if (form.certain || embedded[0] != 0) {
                     found.add(embedded);
                 }

@@ -25,15 +25,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks by {@code grpc.health.v1.Health/Check} over HTTP/2, with TLS or without: a connection for each call, to the very address
- * that may be called, through no proxy and without trying again. One thread serves all connections.
+ * Calls {@code grpc.health.v1.Health/Check} over HTTP/2, with or without TLS. Each call opens a connection to the
+ * approved address, without proxy or retries. One thread serves all connections.
  */
 final class GrpcCall implements AutoCloseable {
 
-    /** Largest answer: the one that is expected has two bytes. */
+    /** Maximum response size; the expected one has two bytes. */
     private static final int MAX_MESSAGE_BYTES = 1024;
 
-    /** Largest headers of an answer. */
     private static final int MAX_METADATA_BYTES = 8192;
 
     private final EventLoopGroup connections = new MultiThreadIoEventLoopGroup(1,

@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The two messages of {@code grpc.health.v1.Health/Check} (gRPC Health Checking Protocol, {@code health.proto}) in the form
- * of Protocol Buffers: the request has a text as field 1, the answer a number. Fields that are not known are passed over.
+ * Protobuf encoding of the two messages of {@code grpc.health.v1.Health/Check} (gRPC Health Checking Protocol,
+ * {@code health.proto}). Field 1 is a string in the request and a number in the response. Unknown fields are skipped.
  */
 final class HealthMessages {
 
@@ -21,7 +21,7 @@ final class HealthMessages {
     /** {@code ServingStatus.NOT_SERVING}. */
     static final int NOT_SERVING = 2;
 
-    /** Asks how a service is; the answer is a {@code ServingStatus}. */
+    /** Takes a service name and returns a {@code ServingStatus}. */
     static final MethodDescriptor<String, Integer> CHECK = MethodDescriptor.<String, Integer>newBuilder()
             .setType(MethodType.UNARY).setFullMethodName("grpc.health.v1.Health/Check")
             .setRequestMarshaller(new Request()).setResponseMarshaller(new Response()).build();
@@ -33,7 +33,7 @@ final class HealthMessages {
     private static final int FIXED_32 = 5;
     private static final int WIRE_TYPE = 0x7;
 
-    /** A number of 64 bits has no more bytes. */
+    /** The length of a 64-bit varint. */
     private static final int MAX_VARINT_BYTES = 10;
 
     private HealthMessages() {}

@@ -16,18 +16,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Asks by HTTP/1.1, with TLS or without. Reads the first line of the answer and no more, so there is nothing to follow; answers
- * that only say that another comes (RFC 9110 section 15.2) are passed over.
+ * Runs an HTTP/1.1 check, with or without TLS. Reads only the status line, so redirects are never followed. Interim
+ * responses (RFC 9110 section 15.2) are skipped.
  */
 final class HttpCall {
 
     /** Longest status line that is read. */
     private static final int MAX_LINE_BYTES = 512;
 
-    /** Most answers before the one that counts: a server has one or two to say, and hints for browsers. */
+    /** Maximum number of 1xx responses; servers send one or two, plus early hints. */
     private static final int MAX_INTERIM_ANSWERS = 16;
 
-    /** Longest headers of such an answer. */
+    /** Maximum header size of a 1xx response. */
     private static final int MAX_INTERIM_BYTES = 16_384;
 
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -63,7 +63,7 @@ final class HttpCall {
         String name = tls == null ? null : tls.serverName();
         CheckRequest request = check.request();
         Map<String, List<String>> headers = new LinkedHashMap<>();
-        // Servers refuse a host that is not the one they were asked for by TLS (421 Misdirected Request, or 400 by Jetty).
+        // Servers reject a Host that differs from the SNI name (421 Misdirected Request, or 400 in Jetty).
         headers.put("Host", List.of(name == null ? target.authority() : target.authority(name)));
         headers.put("User-Agent", List.of("Roster-Check"));
         headers.put("Accept", List.of("*/*"));

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes checks that need a connection. The name of the host is looked up once, and the connection made to the very address that
- * was judged: a name server that answers otherwise the next time gains nothing. Waits; may be used by any thread.
+ * Runs active checks. Resolves the host once and connects to the address that the policy approved, which defeats DNS
+ * rebinding. Blocking and thread-safe.
  */
 public final class Probe implements Prober.Caller {
     private static final Logger log = LoggerFactory.getLogger(Probe.class);
@@ -30,12 +30,12 @@ public final class Probe implements Prober.Caller {
     private final LongSupplier nanoTime;
     private final GrpcCall grpc = new GrpcCall();
 
-    /** Looks up names; {@link InetAddress#getAllByName} does. */
+    /** Resolves host names, like {@link InetAddress#getAllByName}. */
     public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    /** Makes it, to be closed by whoever has. */
+    /** Creates a probe, which the caller must close. */
     public Probe(CallPolicy policy, Resolver resolver, LongSupplier nanoTime) {
         this.policy = policy;
         this.resolver = resolver;
@@ -70,7 +70,7 @@ public final class Probe implements Prober.Caller {
         } catch (IOException | GeneralSecurityException e) {
             return Result.critical(reason(e));
         } catch (RuntimeException e) {
-            // Such as a name that a library does not take: without a result nobody would learn of it.
+            // For example, a library rejects the name. Without a result the failure would go unnoticed.
             log.warn("A check of {} could not be made", endpoint.host(), e);
             return Result.critical("the check could not be made: " + reason(e));
         }

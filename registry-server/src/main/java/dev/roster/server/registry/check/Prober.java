@@ -24,13 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes those checks of this member's share for which somebody must call the instance, each when its time has come. The first
- * comes at a random time within the interval, so that checks that came together do not stay together. {@link #tick} is for
- * one thread; the calls themselves are made by others.
+ * Schedules the active checks assigned to this member. The first run comes at a random time within the interval, to
+ * spread out checks that were registered together. Call {@link #tick} from one thread; probes run on others.
  */
 final class Prober {
 
-    /** Most calls at the same time: each holds a socket, for the time out at most. */
+    /** Maximum number of concurrent probes; each holds a socket for at most its timeout. */
     static final int MAX_CALLS = 256;
 
     private static final Logger log = LoggerFactory.getLogger(Prober.class);
@@ -55,13 +54,13 @@ final class Prober {
                 .register(meters);
     }
 
-    /** Calls instances; waits for the answer. */
+    /** Probes an instance and blocks for the result. */
     interface Caller extends AutoCloseable {
         Result call(Endpoint endpoint, CheckMethod.Call check);
 
         @Override
         default void close() {
-            // Most have nothing to give back.
+            // Most implementations hold no resources.
         }
     }
 
@@ -78,7 +77,7 @@ final class Prober {
             this.due = due;
         }
 
-        /** Notes a result; returns whether it and those before it are enough for its status. */
+        /** Counts a result; returns whether the success or failure threshold is reached. */
         synchronized boolean isEnough(CheckStatus status, CheckMethod.Schedule schedule) {
             passed = status == CheckStatus.CRITICAL ? 0 : passed + 1;
             failed = status == CheckStatus.CRITICAL ? failed + 1 : 0;
@@ -90,7 +89,7 @@ final class Prober {
                 return false;
             }
             calling = true;
-            // A time that was missed, because too much was to be done, is not made up for.
+            // Runs missed under load are skipped.
             due = Math.max(due + interval, now);
             return true;
         }
@@ -100,7 +99,7 @@ final class Prober {
         }
     }
 
-    /** Makes the checks whose time has come. */
+    /** Starts the checks that are due. */
     void tick(List<RegisteredInstance> own) {
         Map<Subject, Series> next = new HashMap<>();
         for (RegisteredInstance instance : own) {
@@ -143,7 +142,7 @@ final class Prober {
     private void take(Subject subject, CheckState state, CheckMethod.Schedule schedule, Series series,
             Result result) {
         boolean enough = series.isEnough(result.status(), schedule);
-        // What only says why the status is as it is needs no others to bear it out.
+        // A result that only changes the output need not reach the threshold.
         boolean counts = enough || state.status() == result.status();
         if (!counts || !health.isNews(subject.instance(), state, result.status(), result.output())) {
             return;
@@ -151,7 +150,7 @@ final class Prober {
         try {
             health.record(subject.instance(), subject.check(), result.status(), result.output());
         } catch (StoreException | InstanceNotFoundException | RegistrationContendedException e) {
-            // Gone, or changed by others, or no leader: the next result comes to the same.
+            // Instance gone, write conflict or no leader: the next result tries again.
             log.debug("A result of check {} of {} is not recorded", subject.check().id(), subject.instance(), e);
         }
     }

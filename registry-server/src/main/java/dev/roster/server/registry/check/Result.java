@@ -3,14 +3,13 @@ package dev.roster.server.registry.check;
 import dev.roster.server.registry.CheckStatus;
 
 /**
- * What came of a call.
+ * The result of a probe.
  *
- * @param status how the instance is
- * @param output what to tell people
+ * @param status the check status
+ * @param output a human-readable reason
  */
 public record Result(CheckStatus status, String output) {
 
-    /** Makes a result of a call that has failed. */
     public static Result critical(String output) {
         return new Result(CheckStatus.CRITICAL, output);
     }

@@ -22,12 +22,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** The members that judge checks, as all of them see it. For one thread. */
+/** Cluster-wide membership of the members that run checks. Not thread-safe. */
 final class Runners {
 
     /**
-     * How long a member that is silent is still counted on. With the second of a tick its instances are judged elsewhere within
-     * some five seconds; if it was the leader, whose successor gives every lease a full period, within some eight.
+     * How long a silent member keeps its assignment. With one-second ticks, its instances are reassigned in about five
+     * seconds; about eight if it was the leader, because a new leader gives every lease a full TTL.
      */
     static final Duration TTL = Duration.ofSeconds(4);
 
@@ -44,7 +44,7 @@ final class Runners {
         this.random = random;
     }
 
-    /** Says that this member judges. To be called several times within {@link #TTL}. */
+    /** Announces that this member runs checks. Call it several times per {@link #TTL}. */
     void announce() {
         Key key = Key.of(ROOT + self);
         boolean shown = store.view().find(key).filter(stored -> stored.lease().equals(lease)).isPresent();
@@ -59,7 +59,7 @@ final class Runners {
         lease = next;
     }
 
-    /** Says that this member judges no longer. */
+    /** Withdraws this member. */
     void leave() {
         if (!lease.isNone()) {
             Outcome.await(store.revoke(new RevokeLeases(List.of(lease))));
@@ -68,9 +68,8 @@ final class Runners {
     }
 
     /**
-     * Returns who judges. A member whose time is over does not, even while its lease is kept because the end of very many
-     * leases is held back: so its instances are judged elsewhere just when that matters most. When it is heard again, it
-     * judges again.
+     * Returns the current assignment. A member whose TTL has run out is excluded even while self-preservation keeps its
+     * lease, so its instances are reassigned when that matters most. It is included again once it renews.
      */
     Assignment assignment() {
         Set<String> members = new TreeSet<>();

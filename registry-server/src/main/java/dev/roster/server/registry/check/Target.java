@@ -3,10 +3,10 @@ package dev.roster.server.registry.check;
 import java.net.InetAddress;
 
 /**
- * Where an instance is called.
+ * The target of a probe.
  *
  * @param host as the instance names it
- * @param address the very address that may be called
+ * @param address the resolved address that the policy approved
  * @param port which port
  */
 record Target(String host, InetAddress address, int port) {

@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a check believes by TLS. */
+/** Sets up certificate verification for checks. */
 final class TlsTrust {
 
     /** Older ones are broken (RFC 8996). */
@@ -24,7 +24,6 @@ final class TlsTrust {
 
     private TlsTrust() {}
 
-    /** Returns who judges certificates. */
     static TrustManager manager(CheckTls.Trust trust) throws GeneralSecurityException, IOException {
         return switch (trust) {
             case CheckTls.SystemAuthorities _ -> manager((KeyStore) null);
@@ -34,9 +33,9 @@ final class TlsTrust {
     }
 
     /**
-     * Speaks TLS over a connection: when this returns the peer has shown that it is the one.
+     * Runs the TLS handshake on a socket, verifying the peer as the check specifies.
      *
-     * @param host who it has to be unless the check names another
+     * @param host the expected name, unless the check sets a server name
      */
     static SSLSocket over(Socket socket, CheckTls tls, String host) throws GeneralSecurityException, IOException {
         SSLContext context = SSLContext.getInstance("TLS");
@@ -70,36 +69,36 @@ final class TlsTrust {
         return store;
     }
 
-    /** Believes whoever answers. */
+    /** Accepts any certificate. */
     private static final class Anybody extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
-            // Whoever it is.
+            // Not verified.
         }
 
         @Override

@@ -1,13 +1,12 @@
 /**
- * Judges the checks of instances: each instance is the business of one member, which calls it where a check says so, records
- * changes of status and removes what was critical for too long.
+ * Runs health checks. Each instance is assigned to one member, which probes it, records status changes and removes it
+ * if it stays critical for too long.
  *
  * <p>Offers {@link dev.roster.server.registry.check.CheckEvaluator} and
- * {@link dev.roster.server.registry.check.AddressPolicy} to the composition root. Members that judge announce
- * themselves by a key {@code registry-runners/<member>} with a lease; so all agree, at the same revision, who is there, and
- * each computes by itself which instances are its own (rendezvous hashing: when a member comes or goes only its share moves).
- * What two members do while they see different revisions does no harm: every change is made only if what it is based on is
- * still so.
+ * {@link dev.roster.server.registry.check.AddressPolicy} to the composition root. Members announce themselves with a
+ * leased key {@code registry-runners/<member>}, so at a given revision all agree on the membership, and each computes
+ * its own share (rendezvous hashing: when a member joins or leaves, only its share moves). Members at different
+ * revisions do no harm, because every write is conditional on the state that it is based on.
  */
 @NullMarked
 package dev.roster.server.registry.check;

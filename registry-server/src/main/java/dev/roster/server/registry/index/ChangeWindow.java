@@ -31,7 +31,7 @@ record ChangeWindow(TreePVector<Entry> entries, long bytes, @Nullable Long misse
         return new ChangeWindow(entries.plus(entry), bytes + entry.bytes, missedAt).trimmed(entry.at);
     }
 
-    /** Returns the same without what is too old or too much. */
+    /** Returns a copy without the entries beyond the age and size limits. */
     ChangeWindow trimmed(long now) {
         ChangeWindow left = this;
         while (left.isOverfull(now)) {

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the index up with this member's replica. It works in rounds, one at a time: a round reads the history up to the present,
- * publishes the state, and wakes who waits for it. All who ask during a round share the next one. If the history is gone, as after a
- * restore, the index is built anew. Thread-safe.
+ * Keeps the index in sync with the local replica, in rounds that run one at a time. A round reads the history up to the
+ * current revision, publishes the state and wakes waiters. Requests that arrive during a round share the next one. If
+ * the history is gone, as after a restore, the index is rebuilt. Thread-safe.
  */
 final class IndexFollower {
 
@@ -47,7 +47,7 @@ final class IndexFollower {
     private volatile @Nullable IndexState published;
     private volatile boolean retired;
 
-    /** For the running round alone. */
+    /** Confined to the running round. */
     private @Nullable Reading reading;
 
     private record Reading(IndexWriter writer, ChangeCursor cursor) {}
@@ -83,14 +83,14 @@ final class IndexFollower {
         return round;
     }
 
-    /** Sees to it that another round begins. */
+    /** Ensures that another round starts. */
     void wake() {
         if (requests.getAndIncrement() == 0) {
             submit();
         }
     }
 
-    /** From now on it follows the store only while somebody waits, so that the store does not keep it in the heap. */
+    /** From now on, watches the store only while there are waiters, so that the index can be garbage collected. */
     void retire() {
         retired = true;
         wake();
@@ -125,7 +125,7 @@ final class IndexFollower {
         } catch (StoreUnavailableException | RevisionCompactedException | RejectedExecutionException e) {
             round.completeExceptionally(unavailable());
         } catch (RuntimeException e) {
-            // The edge of the thread: whatever it is, readers get an answer and the next round begins anew.
+            // Top of the thread: on any failure, complete the readers' future and rebuild in the next round.
             log.error("The index of the registry has failed and is built again", e);
             forget();
             round.completeExceptionally(e);
@@ -194,7 +194,7 @@ final class IndexFollower {
                 return true;
             });
         } catch (RevisionCompactedException e) {
-            // A cursor says so once: read again, it would pass over the gap.
+            // A cursor reports compaction only once; another read would skip the gap.
             forget();
             throw e;
         }

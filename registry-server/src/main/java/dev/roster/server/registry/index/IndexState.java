@@ -19,8 +19,8 @@ import org.pcollections.TreePMap;
  * @param catalogChangedAt revision of the last change of which services there are, which have instances, or which tags
  * @param forgottenAt no service that is neither here nor among the gone has changed after this revision
  * @param services by {@link #order}
- * @param gone services that were removed, by {@link #order}; they keep the revision of that
- * @param aliases what else instances are found by
+ * @param gone services that were removed, by {@link #order}; they keep the revision of their removal
+ * @param aliases secondary index of instances
  * @param window the latest changes
  * @param bytes the {@link Footprint} of the services and their instances
  */
@@ -28,7 +28,7 @@ record IndexState(long revision, long changedAt, long catalogChangedAt, long for
         TreePMap<String, IndexedService> services, TreePMap<String, IndexedService> gone,
         TreePMap<Alias, InstanceKey> aliases, ChangeWindow window, long bytes) {
 
-    /** Stands for the protocol of an alias that is the host of an instance; no protocol has an empty label. */
+    /** The pseudo-protocol of host aliases; no real protocol has an empty label. */
     static final String HOSTS = "";
 
     /** An alias of one instance. Those of the same protocol and text are neighbours. */
@@ -37,12 +37,12 @@ record IndexState(long revision, long changedAt, long catalogChangedAt, long for
                 .thenComparing(Alias::service).thenComparing(Alias::id);
     }
 
-    /** Returns a key by which all spellings of a name are neighbours: a space sorts before every character of a name. */
+    /** Returns a sort key that keeps case variants of a name adjacent: a space sorts before every name character. */
     static String order(ServiceKey service) {
         return folded(service.name().value()) + ' ' + service.name();
     }
 
-    /** Returns what all spellings of a service's name have in common. */
+    /** Returns the normalized, case-folded service name. */
     static String folded(String name) {
         return ForeignNames.fold(ForeignNames.service(name).value());
     }

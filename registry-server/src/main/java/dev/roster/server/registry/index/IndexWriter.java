@@ -30,7 +30,10 @@ import org.slf4j.LoggerFactory;
 /** Turns changes of keys into states of the index. For one thread at a time. */
 final class IndexWriter {
 
-    /** Most removed services whose last revision is kept. Forgetting one costs those who ask for an absent service an early answer. */
+    /**
+     * Maximum number of tombstones for removed services. Dropping one only makes a wait for an absent service return
+     * early.
+     */
     static final int MAX_GONE = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(IndexWriter.class);
@@ -46,9 +49,9 @@ final class IndexWriter {
     private long bytes;
 
     /**
-     * Begins with the keys of a revision. Removals before it have left no trace, so everything counts as changed by it.
+     * Starts from the keys at a revision. Earlier removals left no trace, so everything counts as changed at it.
      *
-     * @param earlier what readers are given meanwhile, if anything. Its instances are used again, so that they are not in memory twice
+     * @param earlier the state that readers still see, if any; its instances are reused to save memory
      */
     IndexWriter(long revision, List<KeyValue> keys, @Nullable IndexState earlier, long now) {
         window = ChangeWindow.empty(revision == 0 ? null : now);
@@ -86,7 +89,7 @@ final class IndexWriter {
             return RegistryChanges.decodeInstance(event)
                     .flatMap(change -> replace(revision, earlier == null ? change : shared(change, earlier)));
         } catch (CorruptStateException e) {
-            // One record must not take the whole namespace from its clients.
+            // One corrupt record must not make the whole namespace unavailable.
             log.error("The index leaves out {}, which cannot be read", event.key(), e);
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** A service with its instances. Immutable; snapshots share the same object until the service changes, and so it is with instances. */
+/** A service with its instances. Immutable; snapshots share unchanged services and instances. */
 public final class IndexedService {
     private final ServiceKey key;
     private final long changedAt;
@@ -20,7 +20,7 @@ public final class IndexedService {
     private final TreePMap<InstanceId, RegisteredInstance> instances;
     private final TreePMap<String, Integer> tagCounts;
 
-    /** Made for the first reader, so that a change costs no pass over all instances. Two readers at once make equal ones. */
+    /** Built lazily, so that a change needs no pass over all instances. Racing readers build equal values. */
     private volatile @Nullable Listing listing;
 
     private record Listing(List<RegisteredInstance> all, Protection protection, List<RegisteredInstance> callable) {}
@@ -38,7 +38,6 @@ public final class IndexedService {
         return new IndexedService(key, 0, null, TreePMap.empty(), TreePMap.empty());
     }
 
-    /** Returns which one it is. */
     public ServiceKey key() {
         return key;
     }
@@ -48,7 +47,7 @@ public final class IndexedService {
         return changedAt;
     }
 
-    /** Returns what holds for it as a whole. */
+    /** Returns its definition, or the default one. */
     public ServiceDefinition definition() {
         return definition == null ? ServiceDefinition.DEFAULT : definition;
     }
@@ -63,7 +62,7 @@ public final class IndexedService {
         return listing().callable;
     }
 
-    /** Returns whether failures of its instances are taken for those of the checks. */
+    /** Returns the state of the protection threshold. */
     public Protection protection() {
         return listing().protection;
     }
@@ -78,7 +77,6 @@ public final class IndexedService {
         return Optional.ofNullable(instances.get(id));
     }
 
-    /** Tells whether it is more than a definition. */
     public boolean hasInstances() {
         return !instances.isEmpty();
     }
@@ -95,7 +93,7 @@ public final class IndexedService {
         return new IndexedService(key, revision, other, instances, tagCounts);
     }
 
-    /** Returns the same with another instance of an id; null removes it. */
+    /** Returns a copy with another instance of an id; null removes it. */
     IndexedService with(InstanceId id, @Nullable RegisteredInstance instance, long revision) {
         return new IndexedService(key, revision, definition,
                 instance == null ? instances.minus(id) : instances.plus(id, instance),

@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An index that is told whole services, for a process without a store. It keeps no recent changes. Thread-safe; readers never wait. */
+/**
+ * An index that is fed whole services, for a process without a store. It keeps no recent changes. Thread-safe; readers
+ * never block.
+ */
 public final class RegistryCopy {
     private final NamespaceName namespace;
     private final IndexWriter writer = new IndexWriter(0, List.of(), null, 0);
     private volatile IndexState state = writer.state(0, 0);
 
-    /** Makes it, without services. */
     public RegistryCopy(NamespaceName namespace) {
         this.namespace = namespace;
     }

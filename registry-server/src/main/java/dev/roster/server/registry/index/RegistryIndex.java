@@ -23,12 +23,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Gives snapshots of the registry of a namespace, and tells of changes. Thread-safe; only {@link #await} blocks. Until the member has
- * caught up, reads fail with {@link StoreUnavailableException}: clients would believe an empty registry.
+ * Provides snapshots and change notifications for the registry of a namespace. Thread-safe; only {@link #await} blocks.
+ * Until the member has caught up, reads fail with {@link StoreUnavailableException}, because clients would trust an
+ * empty registry.
  */
 public final class RegistryIndex {
 
-    /** Most revisions that a reader looks through by itself, to find that none concerns the registry. */
+    /** Maximum number of revisions that a reader scans itself to confirm that the index is current. */
     private static final long MAX_REVISIONS_CHECKED = 64;
 
     private static final Duration MAX_IDLE = Duration.ofMinutes(5);
@@ -42,17 +43,17 @@ public final class RegistryIndex {
     private final IndexFollower follower;
     private volatile long usedAt;
 
-    /** Makes an index that does all its work by one executor. */
+    /** Creates an index that uses one executor for everything. */
     public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
             LongSupplier nanoTime) {
         this(store, namespace, caughtUp, executor, executor, nanoTime);
     }
 
     /**
-     * Makes an index, which is built when it is first read. It ends with the store.
+     * Creates an index that is built on first read and lives as long as the store.
      *
      * @param caughtUp whether the replica has been complete once since the start
-     * @param following follows the store, one task at a time; building a large index computes for seconds
+     * @param following applies store changes, one task at a time; a large build takes seconds of CPU time
      * @param executor completes each future that is not complete at once
      */
     public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor following,
@@ -84,7 +85,7 @@ public final class RegistryIndex {
         return snapshot(state, caller);
     }
 
-    /** Returns all that this member's replica has, and so every write that this member has acknowledged. */
+    /** Returns a snapshot as current as the local replica, and so with every write that this member acknowledged. */
     public CompletableFuture<RegistrySnapshot> current(Caller caller) {
         IndexState state = follower.published();
         return state != null && isCurrent(state)
@@ -92,7 +93,7 @@ public final class RegistryIndex {
                 : follower.catchUp().thenApplyAsync(later -> snapshot(later, caller), executor);
     }
 
-    /** Returns every write that any member has acknowledged. It needs a leader. */
+    /** Returns a snapshot with every write that any member has acknowledged. Needs a leader. */
     public CompletableFuture<RegistrySnapshot> linearizable(Caller caller) {
         return store.linearizableView().thenComposeAsync(_ -> current(caller), executor);
     }
@@ -120,7 +121,7 @@ public final class RegistryIndex {
         return nanoTime.getAsLong() - usedAt > MAX_IDLE.toNanos();
     }
 
-    /** Lets go of the store. Whoever still has the index gets right answers, at the cost of a new build. */
+    /** Detaches from the store. Remaining users still get correct results, at the cost of a rebuild. */
     void retire() {
         follower.retire();
     }

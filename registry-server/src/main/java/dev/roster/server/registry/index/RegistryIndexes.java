@@ -20,7 +20,6 @@ public final class RegistryIndexes {
 
     private record Entry(RegistryIndex index, List<Meter> meters) {}
 
-    /** Begins without any. */
     public RegistryIndexes(Function<NamespaceName, RegistryIndex> factory, MeterRegistry meters) {
         this.factory = factory;
         this.meters = meters;
@@ -32,7 +31,7 @@ public final class RegistryIndexes {
         return borrow(namespace);
     }
 
-    /** Returns an index that is dropped when nobody has borrowed it or waited on it for a while. The caller bounds their number. */
+    /** Returns an index that is dropped after a while without borrowers or waiters. The caller bounds their number. */
     public RegistryIndex borrow(NamespaceName namespace) {
         return indexes.compute(namespace, (_, known) -> {
             Entry entry = known == null ? open(namespace) : known;

@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The registry of a namespace at one revision, without the services that the caller may not read. Immutable. Names may be in any case
- * and in a client's spelling; rights are those on the service that is found.
+ * The registry of a namespace at one revision, without the services that the caller may not read. Immutable. Names may
+ * be in any case and in a client's spelling; permissions are checked on the service that is found.
  *
- * <p>The revision of a last change is never too early, and at least 1. It is too late if the index was built after the change.
+ * <p>A last-change revision is an upper bound, and at least 1. It is later than the real one if the index was built
+ * after the change.
  */
 public final class RegistrySnapshot {
     private final IndexState state;
@@ -52,7 +53,7 @@ public final class RegistrySnapshot {
         return Math.max(1, state.catalogChangedAt());
     }
 
-    /** Tells whether the caller may read every service, so that it can share answers with others who may. */
+    /** Returns whether the caller may read every service, so that responses can be shared among such callers. */
     public boolean showsAll() {
         return showsAll;
     }
@@ -68,8 +69,8 @@ public final class RegistrySnapshot {
     }
 
     /**
-     * Returns the service of exactly this name, else the one in lower case, else the first. That is decided before rights are, so that
-     * a caller who may not read {@code orders} is not sent to somebody's {@code Orders}.
+     * Returns the service with exactly this name, else the lower-case one, else the first. Permissions are checked
+     * afterwards, so that a caller who may not read {@code orders} is not sent to another team's {@code Orders}.
      */
     public Optional<IndexedService> find(String name) {
         String exact = ForeignNames.service(name).value();

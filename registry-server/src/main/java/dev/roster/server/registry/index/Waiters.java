@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Those who wait for a change, by topic: the folded name of a service, {@link #ANY} or {@link #CATALOG}. Each belongs to a lasting call,
- * and those are bounded. Thread-safe.
+ * Waiters for a change, by topic: a folded service name, {@link #ANY} or {@link #CATALOG}. Each belongs to a
+ * long-running call, and those are bounded. Thread-safe.
  */
 final class Waiters {
     static final String ANY = "(any)";
@@ -35,7 +35,7 @@ final class Waiters {
         this.executor = executor;
     }
 
-    /** Adds one, who is forgotten when its future completes in any way. */
+    /** Adds a waiter, which is removed when its future completes in any way. */
     synchronized Waiter add(String topic, long seen) {
         Waiter waiter = new Waiter(topic, seen, new CompletableFuture<>());
         byTopic.computeIfAbsent(topic, _ -> new HashSet<>()).add(waiter);
@@ -43,12 +43,12 @@ final class Waiters {
         return waiter;
     }
 
-    /** Wakes those of some topics who have not seen what a state shows. */
+    /** Wakes the waiters on these topics that have not yet seen this state. */
     void wake(Collection<String> topics, IndexState state) {
         topics.forEach(topic -> of(topic).forEach(waiter -> wake(waiter, state)));
     }
 
-    /** Wakes one if it has not seen what a state shows. What it does then holds up nobody else. */
+    /** Wakes a waiter that has not seen this state. It continues on the executor, so it delays no others. */
     void wake(Waiter waiter, IndexState state) {
         if (waiter.isDue(state)) {
             remove(waiter);
