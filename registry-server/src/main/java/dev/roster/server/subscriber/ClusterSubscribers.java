@@ -29,18 +29,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who follows a service over all members, takes acknowledgements at any member, and waits for them. May be used by any
- * thread; each method waits for the members that it asks, two seconds at most.
- *
- * <h2>Why nobody is overlooked</h2>
- * A stream is noted before its first event is made, and a member answers only once it shows the revision that is waited for.
- * So a stream that is not among the answers begins with that revision or a later one. A reader whose stream has just ended
- * is still waited for, until it is back at whichever member, or is forgotten. A member that does not answer may have any
- * number of readers: it is named, and waiting goes on.
+ * Lists the subscribers of a service across all members, accepts acknowledgements at any member, and waits for them.
+ * Thread-safe; each request to other members blocks for at most two seconds. <h2>Why no subscriber is missed</h2> A
+ * stream is registered before its first event is built, and a member responds only once it has applied the awaited
+ * revision. So a stream missing from the responses starts at that revision or later. A subscriber whose stream has just
+ * ended is still awaited until it reconnects to any member or is forgotten. A member that does not respond may have
+ * subscribers: it is reported, and the wait continues.
  */
 public final class ClusterSubscribers {
 
-    /** Most subscribers that a member tells at once. */
+    /** Maximum number of subscribers in one member's response. */
     public static final int MAX_SUBSCRIBERS = 1000;
 
     private static final String SUBSCRIBERS = "subscribers";
@@ -59,11 +57,11 @@ public final class ClusterSubscribers {
     private final Pause pause;
 
     /**
-     * Makes it, and begins to answer the other members.
+     * Registers the handlers for requests from other members.
      *
      * @param own the streams of this member
-     * @param nanoTime measures for how long acknowledgements are waited for
-     * @param pause between two looks at them
+     * @param nanoTime measures the wait for acknowledgements
+     * @param pause sleeps between polls
      */
     public ClusterSubscribers(Subscribers own, Peers peers, Store store, Reauthorization reauthorization,
             LongSupplier nanoTime,
@@ -79,11 +77,12 @@ public final class ClusterSubscribers {
     }
 
     /**
-     * Notes that the reader of a stream has taken in everything up to a revision, whichever member serves it.
+     * Records that a stream's client has applied everything up to a revision, whichever member serves it.
      *
-     * @return false if there is no such stream of this caller (any more)
-     * @throws InvalidArgumentException if the stream can't have told the revision yet
-     * @throws dev.roster.server.store.StoreException.StoreUnavailableException if the member that serves it does not answer
+     * @return false if there is no such stream of this caller
+     * @throws InvalidArgumentException if the stream cannot have sent the revision yet
+     * @throws dev.roster.server.store.StoreException.StoreUnavailableException if the member that serves it does not
+     *     respond
      */
     public boolean acknowledge(Caller caller, WatchId watch, long revision) {
         if (revision < 0) {
@@ -97,7 +96,7 @@ public final class ClusterSubscribers {
     }
 
     /**
-     * Tells who follows a service.
+     * Lists the subscribers of a service.
      *
      * @param limit most subscribers wanted, to {@link #MAX_SUBSCRIBERS}
      */
@@ -107,12 +106,13 @@ public final class ClusterSubscribers {
     }
 
     /**
-     * Waits until everybody who follows a service and acknowledges has acknowledged a revision, which this member shows.
+     * Waits until all acknowledging subscribers of a service have acknowledged a revision that this member has applied.
      *
-     * @param patience for how long
+     * @param patience the timeout
      * @param limit most subscribers wanted
-     * @return who has not; nobody, if all have within the time
-     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller would not be let in any more
+     * @return the subscribers that have not; none if all did in time
+     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller's credentials are no
+     *     longer valid
      */
     public AckStatus await(Caller caller, ServiceKey service, long revision, Duration patience, int limit) {
         caller.require(Role.READER, service.place());
@@ -157,7 +157,7 @@ public final class ClusterSubscribers {
         return gone;
     }
 
-    /** Asks all members. Those that have gone from one and are back at another count as the other says. */
+    /** Queries all members. For a subscriber that moved to another member, the new member's state counts. */
     private AckStatus ask(SubscribersRequest question) {
         byte[] encoded = question.encode();
         Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
@@ -208,7 +208,7 @@ public final class ClusterSubscribers {
         return SubscribersResponse.of(question, own.of(question.service()));
     }
 
-    /** What became of an acknowledgement. */
+    /** The result of an acknowledgement. */
     private enum Noted {
         NOTED, UNKNOWN, TOO_LATE
     }
@@ -245,13 +245,13 @@ public final class ClusterSubscribers {
     }
 
     /**
-     * Who follows a service, as all members say that answer.
+     * The subscribers of a service, merged from all members that responded.
      *
-     * @param acknowledging how many of them acknowledge, those included that have just gone
+     * @param acknowledging how many acknowledge, including recently disconnected ones
      * @param silent how many do not acknowledge
-     * @param found how many are as asked for
-     * @param subscribers those, by how far they are behind; possibly not all of them
-     * @param unheard members that did not answer: who follows the service by them is not known
+     * @param found how many match the query
+     * @param subscribers the matches, furthest behind first; possibly truncated
+     * @param unheard members that did not respond, whose subscribers are unknown
      */
     public record AckStatus(int acknowledging, int silent, int found, List<Subscriber> subscribers,
             Set<String> unheard) {
@@ -260,23 +260,23 @@ public final class ClusterSubscribers {
             unheard = Set.copyOf(unheard);
         }
 
-        /** Tells whether it is certain that nobody is as asked for. */
+        /** Returns whether it is certain that no subscriber matches. */
         public boolean isNobody() {
             return found == 0 && unheard.isEmpty();
         }
     }
 
     /**
-     * A stream that follows a service, as it was when it was asked for.
+     * A snapshot of a stream that watches a service.
      *
      * @param watch which stream
-     * @param name the name that its reader gave itself; null of one that does not acknowledge
-     * @param caller whose credentials it was begun with
-     * @param address where it is read
+     * @param name the client's own name for itself; null if it does not acknowledge
+     * @param caller the caller that opened the stream
+     * @param address the client's address
      * @param since when it began, by the clock of its member
-     * @param connected whether it is there; one that acknowledges and has just ended is still waited for, because its reader
-     *     goes on calling whom it knows until it is back
-     * @param acknowledged the revision up to which its reader has taken everything in, 0 for none
+     * @param connected whether the stream is open. An acknowledging one that has just ended is still awaited, because
+     *     its client keeps calling the instances it knows until it reconnects
+     * @param acknowledged the revision up to which the client has applied everything, 0 for none
      */
     public record Subscriber(WatchId watch, @Nullable SubscriberName name, String caller, String address, Instant since,
             boolean connected, long acknowledged) {

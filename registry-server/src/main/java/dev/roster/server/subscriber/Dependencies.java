@@ -27,11 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 /**
- * Tells who follows which service of a namespace, over all members: each counts its own streams. May be used by any thread; it waits
- * for the members, two seconds at most.
+ * Builds the graph of who subscribes to which service in a namespace; each member counts its own streams. Thread-safe;
+ * blocks for at most two seconds on other members.
  */
 public final class Dependencies {
-    /** Most dependencies of an answer, and of what one member tells another: some hundred kilobytes. */
+    /** Maximum number of dependencies per response, also between members: a few hundred kilobytes. */
     private static final int MAX_DEPENDENCIES = 10_000;
 
     private static final String SUBJECT = "dependencies";
@@ -41,7 +41,7 @@ public final class Dependencies {
     private final HealthSurvey survey;
     private final Peers peers;
 
-    /** Makes it, and begins to answer the other members. */
+    /** Registers the handler for requests from other members. */
     public Dependencies(Subscribers own, HealthSurvey survey, Peers peers) {
         this.own = own;
         this.survey = survey;
@@ -50,10 +50,10 @@ public final class Dependencies {
     }
 
     /**
-     * Lists who follows the services that the caller may read. Streams of a service that it may not read count for their caller, whom
-     * the list of subscribers names too.
+     * Lists the subscribers of the services that the caller may read. A stream from a service that it may not read is
+     * attributed to the stream's caller, which the subscriber list reveals too.
      *
-     * @param around only who follows this service, and whom it follows; null for all
+     * @param around limits the graph to this service's subscribers and subscriptions; null for all
      */
     public Graph list(Caller caller, NamespaceName namespace, @Nullable ServiceName around, int limit) {
         caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
@@ -91,7 +91,7 @@ public final class Dependencies {
         return told;
     }
 
-    /** Counts the streams of this member. One entry more than {@link #MAX_DEPENDENCIES} says that it has stopped early. */
+    /** Counts this member's streams. One entry more than {@link #MAX_DEPENDENCIES} signals truncation. */
     private Map<Streams, Integer> count(NamespaceName namespace, @Nullable String around) {
         StreamOrigins origins = new StreamOrigins(survey.byName(namespace));
         Map<Streams, Integer> counts = new HashMap<>();
@@ -131,7 +131,7 @@ public final class Dependencies {
         return counts;
     }
 
-    /** Streams that are alike; their origin is the service that they are of, null if that is not known. */
+    /** A group of streams. The origin is the subscribing service, null if unknown. */
     private record Streams(@Nullable String origin, String caller, String service) {
 
         Dependency shown(Predicate<String> readable) {
@@ -142,11 +142,11 @@ public final class Dependencies {
     }
 
     /**
-     * Somebody who follows a service.
+     * An edge from a subscriber to a service.
      *
-     * @param follower a service, or else a caller
-     * @param registered whether it is a service
-     * @param service the service that is followed
+     * @param follower the subscribing service, or else a caller
+     * @param registered whether the subscriber is a service
+     * @param service the watched service
      */
     public record Dependency(String follower, boolean registered, String service) {
         private static final Comparator<Dependency> ORDER = Comparator.comparing(Dependency::service)
@@ -154,11 +154,11 @@ public final class Dependencies {
     }
 
     /**
-     * Who follows whom.
+     * The dependency graph.
      *
      * @param streams each dependency with the number of its streams, by service and follower
      * @param complete false if there are more
-     * @param unheard members that did not answer, by id
+     * @param unheard ids of the members that did not respond
      */
     public record Graph(List<Map.Entry<Dependency, Integer>> streams, boolean complete, List<String> unheard) {}
 }

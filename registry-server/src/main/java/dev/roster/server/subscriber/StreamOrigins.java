@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 /**
- * Tells of which service a stream is, which streams do not say. The token of an application counts first, then a subscriber that is
- * called as an instance, then the host. An id or a host that several services have tells nothing.
+ * Infers the service from which a stream comes: first by its application token, then by a subscriber name equal to an
+ * instance id, then by host. An id or host that several services share is ignored.
  */
 final class StreamOrigins {
     private final Map<String, Optional<String>> byCaller = new HashMap<>();
@@ -27,7 +27,7 @@ final class StreamOrigins {
         }
     }
 
-    /** Returns the name of the service, if that can be told. */
+    /** Returns the name of the service, if it can be inferred. */
     Optional<String> find(Subscriber stream) {
         return byCaller.getOrDefault(stream.caller(), Optional.empty())
                 .or(() -> Optional.ofNullable(stream.name())

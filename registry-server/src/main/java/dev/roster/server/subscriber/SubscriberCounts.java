@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Counts the streams that follow services, over all members: one question to each member for a whole page of services. May be used
- * by any thread; it waits for the members, two seconds at most.
+ * Counts the streams that watch services across all members, with one request per member for a page of services.
+ * Thread-safe; blocks for at most two seconds on other members.
  */
 public final class SubscriberCounts {
     private static final String SUBJECT = "followers";
@@ -31,7 +31,7 @@ public final class SubscriberCounts {
     private final Subscribers own;
     private final Peers peers;
 
-    /** Makes it, and begins to answer the other members. */
+    /** Registers the handler for requests from other members. */
     public SubscriberCounts(Subscribers own, Peers peers) {
         this.own = own;
         this.peers = peers;
@@ -39,7 +39,7 @@ public final class SubscriberCounts {
     }
 
     /**
-     * Counts who follows some services of a namespace.
+     * Counts the subscribers of some services of a namespace.
      *
      * @param services a page of them
      */
@@ -72,7 +72,7 @@ public final class SubscriberCounts {
         return new Counts(counts, unheard);
     }
 
-    /** Answers with the numbers in the order of the names. */
+    /** Responds with the counts, sorted by service name. */
     private byte[] answer(byte[] question) {
         ValueReader reader = new ValueReader(question, VERSION);
         NamespaceName namespace = new NamespaceName(reader.text("namespace"));
@@ -84,10 +84,10 @@ public final class SubscriberCounts {
     }
 
     /**
-     * How many follow which service.
+     * Subscriber counts by service.
      *
-     * @param streams how many streams, for each service that was asked for
-     * @param unheard members that did not answer: who follows services by them is not known
+     * @param streams the number of streams for each requested service
+     * @param unheard members that did not respond, whose subscribers are unknown
      */
     public record Counts(Map<ServiceName, Integer> streams, Set<String> unheard) {
         public Counts {

@@ -25,22 +25,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams of this member: which services each follows, and how far its reader has acknowledged. A reader that gave itself
- * a name acknowledges; a newer stream of the same name and caller takes the place of an older one. May be used by any thread;
- * nothing here waits but for a lock that is held for microseconds.
+ * This member's streams: which services each watches, and what its client has acknowledged. A client that gives a name
+ * acknowledges; a new stream with the same name and caller replaces the old one. Thread-safe; blocks only on a lock
+ * held for microseconds.
  *
- * <p>A stream that acknowledges is remembered for {@link #MEMORY} after its end: its reader is then about to come back, and has
- * seen nothing of what happens in between.
+ * <p>An acknowledging stream is remembered for {@link #MEMORY} after it ends, because its client is about to reconnect
+ * and misses the changes in between.
  */
 public final class Subscribers {
 
     /** How long a stream that has ended is remembered: longer than a reader usually takes to come back. */
     public static final Duration MEMORY = Duration.ofSeconds(5);
 
-    /** Most services that all streams together follow, each counted as often as it is followed: some 200 MB. */
+    /** Maximum number of subscriptions (stream and service) in total: about 200 MB. */
     public static final int MAX_FOLLOWED = 1_000_000;
 
-    /** Most streams that are remembered after their end; beyond them the one that ended first is forgotten. */
+    /**
+     * Maximum number of streams that are remembered after their end; beyond them the one that ended first is forgotten.
+     */
     static final int MAX_REMEMBERED = 10_000;
 
     private final String member;
@@ -50,17 +52,17 @@ public final class Subscribers {
     private final Map<WatchId, Connection> connections = new ConcurrentHashMap<>();
     private final Map<ServiceKey, Set<Connection>> followers = new ConcurrentHashMap<>();
 
-    /** Who has a name now; and who is remembered, in the order in which they ended. Guarded by this, as is the number. */
+    /** The stream of each name, and remembered streams in order of ending. Guarded by this, as is the count. */
     private final Map<Reader, Connection> named = new HashMap<>();
     private final Queue<Connection> ended = new ArrayDeque<>();
     private int followed;
 
     /**
-     * Makes it, with no streams.
+     * Creates an empty set of streams.
      *
      * @param member id of this member
-     * @param clock tells for how long streams are remembered
-     * @param random draws the ids of streams, which must not be guessed
+     * @param clock measures how long ended streams are remembered
+     * @param random generates stream ids, which must be unguessable
      */
     public Subscribers(String member, InstantSource clock, RandomGenerator random, MeterRegistry meters) {
         this.member = member;
@@ -72,10 +74,10 @@ public final class Subscribers {
                 .description("Streams of this member whose readers acknowledge").register(meters);
     }
 
-    /** A reader's name, which is its own among those of the same caller. */
+    /** A subscriber name, scoped to its caller. */
     private record Reader(String caller, SubscriberName name) {}
 
-    /** A stream that is noted; to be closed when it ends. */
+    /** A registered stream; close it when the stream ends. */
     public final class Connection implements AutoCloseable {
         private final WatchId id;
         private final @Nullable Reader reader;
@@ -97,12 +99,11 @@ public final class Subscribers {
             this.acknowledged = new AtomicLong(acknowledged);
         }
 
-        /** Returns its id. */
         public WatchId id() {
             return id;
         }
 
-        /** Notes its end. The second time does nothing. */
+        /** Records the end of the stream. Idempotent. */
         @Override
         public void close() {
             disconnect(this);
@@ -115,10 +116,10 @@ public final class Subscribers {
     }
 
     /**
-     * Notes a stream. To be done before its first event is made, so that nobody follows a service unnoticed.
+     * Registers a stream. Call this before building its first event, so that no subscriber is missed.
      *
-     * @param name what its reader calls itself, null if it does not acknowledge
-     * @param acknowledged the revision that its reader says to have seen already, 0 for none
+     * @param name the client's name, null if it does not acknowledge
+     * @param acknowledged the revision that the client claims to have seen, 0 for none
      * @throws TooManyFollowedException if all streams would follow more than {@link #MAX_FOLLOWED} services
      */
     public synchronized Connection connect(Caller caller, @Nullable SubscriberName name,
@@ -164,10 +165,10 @@ public final class Subscribers {
     }
 
     /**
-     * Notes that a reader has taken in everything up to a revision; one that is lower than before changes nothing.
+     * Records that a client has applied everything up to a revision; a lower one than before is ignored.
      *
-     * @param caller name of the caller who says so
-     * @return false if there is no such stream of that caller (any more)
+     * @param caller name of the acknowledging caller
+     * @return false if there is no such stream of that caller
      */
     boolean acknowledge(String caller, WatchId id, Revision revision) {
         Connection connection = connections.get(id);
@@ -179,7 +180,7 @@ public final class Subscribers {
         return true;
     }
 
-    /** Returns the streams that follow a service, in no order. */
+    /** Returns the streams that watch a service, unordered. */
     List<Subscriber> of(ServiceKey service) {
         synchronized (this) {
             forgetOld();
@@ -187,13 +188,13 @@ public final class Subscribers {
         return followers.getOrDefault(service, Set.of()).stream().map(Connection::show).toList();
     }
 
-    /** Returns the services of a namespace that are followed, by name. */
+    /** Returns the watched services of a namespace, sorted by name. */
     List<ServiceKey> followed(NamespaceName namespace) {
         return followers.keySet().stream().filter(service -> service.namespace().equals(namespace))
                 .sorted(Comparator.comparing(ServiceKey::name)).toList();
     }
 
-    /** Returns how many streams follow a service. */
+    /** Returns how many streams watch a service. */
     int count(ServiceKey service) {
         return followers.getOrDefault(service, Set.of()).size();
     }
@@ -213,7 +214,6 @@ public final class Subscribers {
         return at != null && at.isBefore(oldest);
     }
 
-    /** Forgets one that was remembered. */
     private void forget(Connection connection) {
         if (connection.reader != null && named.remove(connection.reader, connection)) {
             drop(connection);
@@ -232,7 +232,7 @@ public final class Subscribers {
         }
     }
 
-    /** The streams of this member follow as many services as it can bear. */
+    /** This member has reached its limit of subscriptions. */
     public static final class TooManyFollowedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a member is asked about those who follow a service.
+ * A request to a member for the subscribers of a service.
  *
  * @param service the service
- * @param lagging whether only those are wanted that acknowledge and have not acknowledged {@code revision}
- * @param revision what the member itself must show before it answers
+ * @param lagging selects only acknowledging subscribers that have not acknowledged {@code revision}
+ * @param revision the revision that the member must have applied before it responds
  * @param limit most subscribers wanted
- * @param names of whom it is to be told whether they are connected
+ * @param names subscribers whose connection state is requested
  */
 record SubscribersRequest(ServiceKey service, boolean lagging, long revision, int limit, Set<SubscriberName> names) {
     private static final int VERSION = 1;
@@ -25,7 +25,7 @@ record SubscribersRequest(ServiceKey service, boolean lagging, long revision, in
         names = Set.copyOf(names);
     }
 
-    /** Asks for everybody. */
+    /** Requests all subscribers. */
     static SubscribersRequest everybody(ServiceKey service, int limit) {
         return new SubscribersRequest(service, false, 0, limit, Set.of());
     }

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member knows of those who follow a service.
+ * One member's subscribers of a service.
  *
- * @param acknowledging how many of them acknowledge, those included that have just gone
+ * @param acknowledging how many acknowledge, including recently disconnected ones
  * @param silent how many do not
- * @param found how many are as asked for
- * @param subscribers those, by how far they are behind, to the limit of the question
+ * @param found how many match the request
+ * @param subscribers the matches, furthest behind first, up to the request's limit
  * @param present those of the names asked for that are connected
  */
 record SubscribersResponse(int acknowledging, int silent, int found, List<Subscriber> subscribers,
@@ -29,7 +29,6 @@ record SubscribersResponse(int acknowledging, int silent, int found, List<Subscr
         present = Set.copyOf(present);
     }
 
-    /** Answers a question. */
     static SubscribersResponse of(SubscribersRequest question, List<Subscriber> all) {
         int acknowledging = (int) all.stream().filter(one -> one.name() != null).count();
         List<Subscriber> wanted = all.stream()

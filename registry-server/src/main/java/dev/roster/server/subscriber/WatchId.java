@@ -8,13 +8,16 @@ import java.util.regex.Pattern;
 /**
  * Names a stream. Written as 16 hexadecimal digits, a hyphen, and the id of the member.
  *
- * @param number drawn at random, so that nobody guesses it
+ * @param number random, so that it cannot be guessed
  * @param member the member that serves the stream
  */
 public record WatchId(long number, String member) {
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{16})-([a-z0-9][a-z0-9-]{0,62})");
 
-    /** Reads what {@link #toString} wrote; refuses anything else with {@link InvalidArgumentException}, field {@code watch}. */
+    /**
+     * Parses the output of {@link #toString}; rejects anything else with {@link InvalidArgumentException}, field
+     * {@code watch}.
+     */
     public static WatchId parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {

@@ -1,13 +1,13 @@
 /**
- * Who follows which service, and up to which revision they say to have taken it in, over all members.
+ * Tracks the subscribers of services and the revisions that they have acknowledged, across all members.
  *
- * <p>Offers {@link dev.roster.server.subscriber.Subscribers}, in which a member notes the streams that it serves, and
- * {@link dev.roster.server.subscriber.ClusterSubscribers}, which asks all members. It is a package of its own because it joins the
- * registry with the cluster, which features must not know. Knows no HTTP.
+ * <p>Offers {@link dev.roster.server.subscriber.Subscribers}, where a member registers its streams, and
+ * {@link dev.roster.server.subscriber.ClusterSubscribers}, which queries all members. It is a separate package because
+ * it joins the registry with the cluster, on which features must not depend. Independent of HTTP.
  *
- * <p>What is acknowledged is kept by the member that serves the stream, in memory, and is asked for when somebody wants to
- * know. In the store it would be a write for each change and reader, a thousand for one change of a service with a thousand
- * readers; and it is worth nothing without its stream, which is lost with the member all the same.
+ * <p>Acknowledgements stay in the memory of the member that serves the stream and are queried on demand. Storing them
+ * would cost a write per change and subscriber, and they are useless without the stream, which is lost with the member
+ * anyway.
  */
 @NullMarked
 package dev.roster.server.subscriber;
