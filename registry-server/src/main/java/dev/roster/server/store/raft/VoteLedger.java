@@ -9,11 +9,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For whom this member voted, and in which term, synced before the vote leaves (Raft §5.2 and figure 2: {@code votedFor}
- * is persistent state).
+ * Persists this member's vote and its term before the vote is sent (Raft §5.2 and figure 2: {@code votedFor} is
+ * persistent state).
  *
- * <p>Atomix 3.1.12 forgets the vote of a term as soon as it learns of a leader ({@code RaftContext.setLeader}), so that
- * one member could help two leaders of one term into office. The file holds a CRC-32C, the term and the candidate.
+ * <p>Atomix 3.1.12 forgets the vote of a term as soon as it learns of a leader ({@code RaftContext.setLeader}), so one
+ * member could help elect two leaders in one term. The file holds a CRC-32C, the term and the candidate.
  */
 final class VoteLedger {
 
@@ -44,9 +44,9 @@ final class VoteLedger {
     }
 
     /**
-     * Notes a vote. Durable when this returns.
+     * Records a vote. Durable when this returns.
      *
-     * @throws IllegalStateException if this member has voted for somebody else in that term, or in a later one
+     * @throws IllegalStateException if this member has voted for another candidate in that term, or in a later one
      */
     synchronized void record(long term, String candidate) {
         if (term < this.term || (term == this.term && !candidate.equals(this.candidate))) {
