@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where something is done: everywhere, in a namespace, or to some of what is in it. Features say it with every decision, see
+ * The scope of an action: global, a namespace, or some resources in it. Features pass it to every access check, see
  * {@link Caller#require(Role, AccessScope)}.
  *
  * @param namespace null for everywhere
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record AccessScope(@Nullable NamespaceName namespace, @Nullable Kind kind, @Nullable String name) {
 
-    /** Everywhere: the cluster, its members, users and audit log are nowhere else. */
+    /** The global scope, which alone covers the cluster, its members, users and the audit log. */
     public static final AccessScope EVERYWHERE = new AccessScope(null, null, null);
 
-    /** What there is in a namespace. */
+    /** The kinds of resource in a namespace. */
     public enum Kind {
         /** Services with their instances. */
         SERVICES,
@@ -28,7 +28,7 @@ public record AccessScope(@Nullable NamespaceName namespace, @Nullable Kind kind
         /** Keys with their values, in all trees, by their {@linkplain KeyNames names}. */
         KV;
 
-        /** Returns the name as people write it. */
+        /** Returns the name in lower case. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -39,17 +39,17 @@ public record AccessScope(@Nullable NamespaceName namespace, @Nullable Kind kind
         return new AccessScope(namespace, null, null);
     }
 
-    /** Returns everything of one kind in a namespace. */
+    /** Returns all resources of one kind in a namespace. */
     public static AccessScope every(Kind kind, NamespaceName namespace) {
         return new AccessScope(namespace, kind, null);
     }
 
-    /** Returns one thing in a namespace, whether it is there or not. */
+    /** Returns one resource in a namespace, whether or not it exists. */
     public static AccessScope of(Kind kind, NamespaceName namespace, String name) {
         return new AccessScope(namespace, kind, name);
     }
 
-    /** Returns it for people, such as {@code items/orders in namespace shop}. */
+    /** Returns a description such as {@code items/orders in namespace shop}. */
     @Override
     public String toString() {
         if (namespace == null) {

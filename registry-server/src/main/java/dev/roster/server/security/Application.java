@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * An application that calls by itself. What it needs to be one it may do without being granted it.
+ * An application identity (service account). It has the basic rights of an application without any grant.
  *
- * @param name its name, which is that of its service and its configuration
- * @param profiles under which it runs: it reads the items of these, too
- * @param createdBy who made it
- * @param createdAt when, by the clock of the member that took the request
+ * @param name also the name of its service and its configuration
+ * @param profiles its Spring profiles, whose items it may also read
+ * @param createdBy who created it
+ * @param createdAt when, by the receiving member's clock
  * @param revision store revision of its last change
  */
 public record Application(ApplicationName name, List<String> profiles, String createdBy, Instant createdAt,
         long revision) {
 
-    /** Most profiles of one application. */
+    /** Maximum number of profiles of one application. */
     public static final int MAX_PROFILES = 20;
 
     /** Name of the item that all applications of a namespace share. */
@@ -28,7 +28,9 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     private static final String NO_PROFILE = "default";
     private static final Pattern PROFILE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
 
-    /** Refuses profiles that no item can be named after with {@link InvalidArgumentException}, field {@code profiles}. */
+    /**
+     * Rejects profiles that are invalid in item names with {@link InvalidArgumentException}, field {@code profiles}.
+     */
     public Application {
         profiles = List.copyOf(profiles);
         if (profiles.size() > MAX_PROFILES) {
@@ -43,14 +45,14 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     }
 
     /**
-     * Returns what it may do in its own namespace: be an instance of its service, find the services that it calls, read the configuration
-     * that Spring Boot looks for, and use locks and the like that are called after it.
+     * Returns its implicit rights in its namespace: register its own instances, look up services, read the
+     * configuration that Spring Boot loads, and use the coordination keys named after it.
      */
     List<Grant> ownGrants() {
         String own = name.name();
         List<Grant> grants = new ArrayList<>(List.of(new Grant(Role.APPLICATION, Kind.SERVICES, own),
                 new Grant(Role.READER, Kind.SERVICES, null), new Grant(Role.APPLICATION, Kind.KEYS, own),
-                // No application can be called so, or begin so.
+                // Application names have no colon, so this prefix cannot match another application.
                 new Grant(Role.APPLICATION, Kind.KEYS, own + ":*")));
         for (String item : List.of(SHARED, own)) {
             grants.add(new Grant(Role.READER, Kind.ITEMS, item));

@@ -5,7 +5,7 @@ import dev.roster.server.argument.NameForm;
 import dev.roster.server.argument.NamespaceName;
 
 /**
- * Name of an application that calls by itself and not for a user. Written {@code shop:orders}, as no user can be called.
+ * Name of an application identity. Written {@code shop:orders}, which cannot be a user name.
  *
  * @param namespace where its service is
  * @param name that of its service: the {@code spring.application.name}
@@ -14,7 +14,7 @@ public record ApplicationName(NamespaceName namespace, String name) {
 
     private static final NameForm FORM = NameForm.of("._-", 128);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code application}. */
+    /** Rejects any other form with {@link InvalidArgumentException}, field {@code application}. */
     public ApplicationName {
         if (!FORM.accepts(name)) {
             throw new InvalidArgumentException("application", name, "1 to 128 letters, digits, dots, hyphens and"
@@ -22,7 +22,7 @@ public record ApplicationName(NamespaceName namespace, String name) {
         }
     }
 
-    /** Reads {@code namespace:name}. */
+    /** Parses {@code namespace:name}. */
     static ApplicationName parse(String text) {
         int colon = text.indexOf(':');
         if (colon < 0) {

@@ -35,22 +35,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applications that call by themselves: they depend on no user, and may do what they need to be one. The admins of a namespace make them
- * and their tokens. May be used by any thread; methods that change something wait for the store.
+ * Manages application identities, which are independent of any user. Namespace admins create them and their tokens.
+ * Thread-safe; writes block on the store.
  */
 public final class Applications {
 
-    /** For how long an application can be allowed to renew its tokens at most. */
+    /** The longest period for which token renewal can be allowed. */
     static final Duration MAX_RENEWABLE = Duration.ofDays(3660);
 
-    /** For whom an application's token may do something: what it may do is decided by the application. */
+    /** The nominal role of an application token; its actual rights come from the application. */
     private static final Role ROLE = Role.APPLICATION;
 
     private final Store store;
     private final SecureRandom random;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Applications(Store store, SecureRandom random, InstantSource clock) {
         this.store = store;
         this.random = random;
@@ -61,7 +60,7 @@ public final class Applications {
      * Lists the applications of a namespace by name.
      *
      * @param limit most applications wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<Application> list(Caller caller, NamespaceName namespace, int limit, @Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -77,9 +76,9 @@ public final class Applications {
     }
 
     /**
-     * Makes an application, or changes the one that is there.
+     * Creates or updates an application.
      *
-     * @param profiles under which it runs; null keeps the present ones, which are none for a new one
+     * @param profiles its profiles; null keeps the current ones (none for a new application)
      */
     public Application put(Caller caller, ApplicationName name, @Nullable List<String> profiles) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
@@ -126,14 +125,14 @@ public final class Applications {
     }
 
     /**
-     * Makes a token of an application.
+     * Issues a token for an application.
      *
      * @param description what it is for, 1 to 200 characters without control characters
      * @param ttl 1 min to 366 days; null means 12 hours
-     * @param secrets whether it may read the secrets of its namespace; the caller must have that right, or be an admin of everything who
-     *     has shown the password
-     * @param renewableFor for how long the application gets successors of the token, at most 3,660 days; null for never. Only somebody
-     *     who has shown a password can say so
+     * @param secrets whether it may read the secrets of its namespace; the caller must have that right, or be a global
+     *     admin authenticated by password
+     * @param renewableFor how long the token can be renewed, at most 3,660 days; null for never. Requires password
+     *     authentication
      */
     public Issued issue(Caller caller, ApplicationName name, @Nullable String description, @Nullable Duration ttl,
             boolean secrets, @Nullable Duration renewableFor) {
@@ -161,8 +160,8 @@ public final class Applications {
     }
 
     /**
-     * Makes the successor of the token that an application shows. It may do the same, and is valid as long as that one was made for, but
-     * never beyond the time for which an admin has allowed it. The present one goes on until its own end.
+     * Issues a successor of the caller's application token, with the same rights and TTL, but never beyond the renewal
+     * period that an admin allowed. The current token stays valid until it expires.
      */
     public Issued renew(Caller caller) {
         TokenId id = caller.token();

@@ -14,22 +14,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a thread is doing on behalf of somebody, so that the change and its entry in the audit log can be stored by one
- * transaction; or that what it does needs no entry. Bound to the thread, as the id of a request is. Every edge and every task
- * has to say one or the other: a change where nothing was said is refused, see {@link #ofChange}.
+ * Thread-local record of the action in progress, so that a change and its audit entry are stored in one transaction.
+ * Every edge and task must either begin an action or declare that it needs no entry; otherwise writes fail, see
+ * {@link #ofChange}.
  */
 public final class AuditContext {
 
-    /** Most changes that one entry tells; a change set has 200. */
+    /** Maximum number of changes listed in one entry; a change set can have 200. */
     static final int MAX_CHANGES = 50;
 
     private static final ThreadLocal<Context> CURRENT = new ThreadLocal<>();
 
     /**
-     * What was said.
+     * The state of one thread.
      *
-     * @param act null for what needs no entry
-     * @param permits by what the caller was allowed to do what it has done so far
+     * @param act null if no entry is needed
+     * @param permits what has authorized the caller so far
      */
     private record Context(@Nullable Act act, Permits permits) {
         Context(@Nullable Act act) {
@@ -38,8 +38,8 @@ public final class AuditContext {
     }
 
     /**
-     * The roles and grants by which a caller may do something: those that gave the highest role that was asked for, since whoever
-     * changes a thing may have had to read others. For one thread.
+     * The roles and grants that authorized an action. Keeps only those for the highest role required, since a write may
+     * also involve reads. Not thread-safe.
      */
     private static final class Permits {
         private static final int MAX_NAMED = 5;
@@ -69,7 +69,7 @@ public final class AuditContext {
 
     private AuditContext() {}
 
-    /** What is being done, and what was noted of it so far. For one thread. */
+    /** An action in progress and the changes noted so far. Not thread-safe. */
     public static final class Act {
         private final Caller caller;
         private volatile String action;
@@ -79,7 +79,6 @@ public final class AuditContext {
         private final Permits permits = new Permits();
         private volatile boolean stored;
 
-        /** Says what is done, by whom, to what. */
         public Act(Caller caller, String action, Map<String, String> target, @Nullable String requestId) {
             this.caller = caller;
             this.action = action;
@@ -87,17 +86,16 @@ public final class AuditContext {
             this.requestId = requestId;
         }
 
-        /** Returns who does it. */
         public Caller caller() {
             return caller;
         }
 
-        /** Returns object and verb. */
+        /** Returns the action name, as object and verb. */
         public String action() {
             return action;
         }
 
-        /** Returns what it is done to, by name. */
+        /** Returns the names that identify the target. */
         public Map<String, String> target() {
             return target;
         }
@@ -107,12 +105,12 @@ public final class AuditContext {
             return requestId;
         }
 
-        /** Returns by which role or grant the caller was allowed to do it, null if nothing was asked yet. */
+        /** Returns the role or grant that authorized the action, null before the first access check. */
         public @Nullable String allowedBy() {
             return permits.text();
         }
 
-        /** Returns what was noted so far, the first ones if they are too many. */
+        /** Returns the changes noted so far, truncated if there are too many. */
         public List<AuditChange> changes() {
             List<AuditChange> all = new ArrayList<>(changes.values());
             int rest = all.size() - MAX_CHANGES;
@@ -129,30 +127,30 @@ public final class AuditContext {
             stored = true;
         }
 
-        /** Tells whether an entry was stored with the change. */
+        /** Returns whether an entry was stored with the change. */
         public boolean isStored() {
             return stored;
         }
     }
 
-    /** Begins something on this thread; what was begun before and not ended is forgotten. */
+    /** Begins an action on this thread, discarding any unfinished one. */
     public static Act begin(Caller caller, String action, Map<String, String> target, @Nullable String requestId) {
         Act act = new Act(caller, action, target, requestId);
         CURRENT.set(new Context(act));
         return act;
     }
 
-    /** Says that what this thread does from now on needs no entry: it happens all the time, and by itself. */
+    /** Declares that this thread's writes need no entry, because they are routine and automatic. */
     public static void beginWithoutEntry() {
         CURRENT.set(new Context(null));
     }
 
-    /** Returns what this thread is doing, empty if nothing was begun. */
+    /** Returns this thread's action, empty if there is none. */
     public static Optional<Act> current() {
         return Optional.ofNullable(CURRENT.get()).map(Context::act);
     }
 
-    /** Notes by which roles or grants the caller may do something, if this thread changes anything on behalf of it. */
+    /** Notes the roles or grants that authorized the caller, if this thread has a context. */
     static void allowed(Role needed, Supplier<List<String>> reasons) {
         Context context = CURRENT.get();
         if (context != null) {
@@ -160,21 +158,21 @@ public final class AuditContext {
         }
     }
 
-    /** Gives what this thread is doing another name than it began with, when it turns out to be more than that. */
+    /** Renames the current action, when it turns out to do more than its name said. */
     public static void rename(String action) {
         current().ifPresent(act -> act.action = action);
     }
 
-    /** Returns by which role or grant the caller was allowed to do what this thread is doing, null if nothing was asked yet. */
+    /** Returns the role or grant that authorized the current action, null before the first access check. */
     static @Nullable String allowedBy() {
         Context context = CURRENT.get();
         return context == null ? null : context.permits.text();
     }
 
     /**
-     * Returns what the entry of a change has to tell, empty if the change needs none.
+     * Returns the action to record with a write, empty if the write needs no entry.
      *
-     * @throws IllegalStateException if nothing was said: a way into the store that leaves no trace must not be found by chance
+     * @throws IllegalStateException if the thread has no context, so that unaudited write paths fail at once
      */
     public static Optional<Act> ofChange() {
         Context context = CURRENT.get();
@@ -186,23 +184,18 @@ public final class AuditContext {
         return Optional.ofNullable(context.act);
     }
 
-    /** Ends what this thread was doing. */
+    /** Clears this thread's context. */
     public static void end() {
         CURRENT.remove();
     }
 
-    /**
-     * Does something that is not what was begun, such as preparing it, or what a member does by itself: changes that it makes
-     * carry no entry.
-     *
-     * @return its result
-     */
+    /** Runs a step outside the current action, such as preparation or housekeeping; its writes get no entry. */
     public static <T> T outside(Supplier<T> step) {
         Context context = CURRENT.get();
         return within(context == null ? new Context(null) : new Context(null, context.permits), step);
     }
 
-    /** Does something on behalf of somebody in the midst of something else. */
+    /** Runs a step as another action, and then restores the previous context. */
     public static <T> T during(Act act, Supplier<T> step) {
         return within(new Context(act), step);
     }
@@ -225,7 +218,7 @@ public final class AuditContext {
         }
     }
 
-    /** Returns what does the same on another thread, on behalf of whom this one works. */
+    /** Wraps a task so that it runs with this thread's context on another thread. */
     public static <T extends @Nullable Object> Callable<T> carried(Callable<T> call) {
         Context context = CURRENT.get();
         return () -> {
@@ -239,12 +232,11 @@ public final class AuditContext {
     }
 
     /**
-     * Notes what becomes of a thing. Said again of the same thing it replaces what was said, so that an attempt that is
-     * repeated leaves one note.
+     * Notes a change. A later note on the same resource replaces it, so retries leave one note.
      *
-     * @param what the thing, by name
-     * @param before how it was, in a few words without any secret
-     * @param after how it is then, likewise
+     * @param what the resource name
+     * @param before its previous state, briefly and without secrets
+     * @param after its new state, likewise
      */
     public static void note(String what, String before, String after) {
         current().ifPresent(act -> act.changes.put(what, new AuditChange(what, before, after)));

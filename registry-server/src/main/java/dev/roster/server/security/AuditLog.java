@@ -10,19 +10,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Writes down who did what: for good by a sink, and one line each on the logger {@code roster.audit}, as {@code key=value} pairs in a fixed order.
- * Values that are not plain are quoted and escaped, so that no value can begin another pair or another line. May be used
- * by any thread.
+ * Records actions: durably through a sink, and as one line each on the logger {@code roster.audit}, with
+ * {@code key=value} pairs in a fixed order. Values are quoted and escaped where needed, to prevent log injection.
+ * Thread-safe.
  */
 public final class AuditLog {
 
-    /** Name of the logger, so that operators can send it where they keep such records. */
+    /** The logger name, by which operators can route the audit lines. */
     public static final String LOGGER = "roster.audit";
 
-    /** The outcome of what was done. */
+    /** The outcome of a successful action. */
     public static final String DONE = "done";
 
-    /** The outcome of what the caller may not do. */
+    /** The outcome of a denied action. */
     static final String FORBIDDEN = "forbidden";
 
     private static final Logger log = LoggerFactory.getLogger(LOGGER);
@@ -31,23 +31,23 @@ public final class AuditLog {
     private final AuditSink sink;
     private final AuditSink live;
 
-    /** Writes lines only. */
+    /** Creates a log that only writes lines. */
     public AuditLog() {
         this(_ -> {}, _ -> {});
     }
 
     /**
-     * Makes the log.
+     * Creates the log.
      *
-     * @param sink takes what was not stored with a change
-     * @param live takes everything
+     * @param sink receives the records that were not stored with a change
+     * @param live receives all records
      */
     public AuditLog(AuditSink sink, AuditSink live) {
         this.sink = sink;
         this.live = live;
     }
 
-    /** Writes what came of an act: a line, and for good unless that was done together with the change. */
+    /** Logs the outcome of an action, and stores it unless it was stored with the change. */
     public void record(AuditContext.Act act, String outcome) {
         Deed deed = Deed.of(act, outcome);
         if (!act.isStored() || !outcome.equals(DONE)) {
@@ -58,7 +58,7 @@ public final class AuditLog {
     }
 
     /**
-     * Writes what was done outside of an act.
+     * Records an action that has no {@code AuditContext.Act}.
      *
      * @param action object and verb, such as {@code config.publish}
      * @param target what it was done to, by name; in the order of the map
@@ -90,7 +90,7 @@ public final class AuditLog {
     }
 
     /**
-     * Writes that credentials were refused.
+     * Records a failed login.
      *
      * @param claimed the name that was claimed, in whatever form
      */

@@ -4,31 +4,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what is for the audit log. Must not block. */
+/** Receives audit records. Must not block. */
 @FunctionalInterface
 public interface AuditSink {
 
-    /** Takes what was done, or tried. */
     void add(Deed deed);
 
     /**
-     * What was done, or tried.
+     * An action or an attempt.
      *
-     * @param caller who did it; null if they are not known
-     * @param claimed who they said they are; null if they are known
-     * @param address where they were
+     * @param caller the caller; null if not authenticated
+     * @param claimed the claimed name; null if authenticated
+     * @param address the client address
      * @param action object and verb, such as {@code config.publish}
      * @param target what it was done to, by name
      * @param outcome {@code done}, or the code of the problem
-     * @param changes what became of what, as far as that was noted
+     * @param changes the changes that were noted
      * @param requestId id of the request, null outside of one
-     * @param allowedBy the role or grant by which the caller was allowed to do it; null if it was not, or nothing was asked
+     * @param allowedBy the role or grant that authorized it; null if it was denied or no access check ran
      */
     record Deed(@Nullable Caller caller, @Nullable String claimed, String address, String action,
             Map<String, String> target, String outcome, List<AuditChange> changes, @Nullable String requestId,
             @Nullable String allowedBy) {
 
-        /** Returns an act with what came of it. */
+        /** Combines an action with its outcome. */
         public static Deed of(AuditContext.Act act, String outcome) {
             Caller caller = act.caller();
             return new Deed(caller, null, caller.address(), act.action(), act.target(), outcome, act.changes(),
@@ -37,11 +36,11 @@ public interface AuditSink {
     }
 
     /**
-     * What became of a thing.
+     * The change of one resource.
      *
-     * @param what the thing, by name
-     * @param before how it was, in a few words
-     * @param after how it is then
+     * @param what the resource name
+     * @param before its previous state, briefly
+     * @param after its new state
      */
     record AuditChange(String what, String before, String after) {}
 }

@@ -2,10 +2,10 @@ package dev.roster.server.security;
 
 import dev.roster.server.store.Operation;
 
-/** Makes entries of the audit log for those who propose what they do in a way of their own. */
+/** Creates audit entries for code that builds its own store proposals. */
 @FunctionalInterface
 public interface AuditStamp {
 
-    /** Returns what stores the entry of an act that is done, to be part of the transaction that does it. */
+    /** Returns the operation that stores a successful action's entry, to add to the action's transaction. */
     Operation of(AuditContext.Act act);
 }

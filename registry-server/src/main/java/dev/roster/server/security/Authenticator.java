@@ -5,35 +5,35 @@ import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UndecidedException;
 import java.util.Optional;
 
-/** Finds out who calls. May be used by any thread; checking a password takes a tenth of a second of processor time. */
+/** Authenticates callers. Thread-safe; a password check takes about 0.1 s of CPU time. */
 public interface Authenticator {
 
     /**
      * Returns the caller that the credentials stand for.
      *
      * @param address IP address that the request came from
-     * @throws UnauthenticatedException if they are not accepted
-     * @throws UndecidedException if they may be valid, and this member cannot tell now
-     * @throws TooManyAttemptsException if they were not even looked at
+     * @throws UnauthenticatedException if they are invalid
+     * @throws UndecidedException if this member cannot check them right now
+     * @throws TooManyAttemptsException if login rate limiting rejected the attempt
      */
     Caller authenticate(Credentials credentials, String address);
 
     /**
-     * Returns the caller that the credentials stand for, if this member can tell at once. Empty says nothing about them.
+     * Returns the caller if this member can decide without blocking. Empty does not mean invalid.
      *
      * @param address IP address that the request came from
      */
     Optional<Caller> known(Credentials credentials, String address);
 
-    /** Returns the caller of a request that shows nothing; empty when credentials are needed. */
+    /** Returns the caller for a request without credentials; empty if credentials are required. */
     Optional<Caller> withoutCredentials(String address);
 
-    /** Returns an authenticator that takes everybody for an admin: security is switched off. */
+    /** Returns the authenticator for disabled security, which treats every caller as an admin. */
     static Authenticator open() {
         return new OpenAuthenticator();
     }
 
-    /** Takes everybody for an admin. */
+    /** Treats every caller as an admin. */
     final class OpenAuthenticator implements Authenticator {
         @Override
         public Caller authenticate(Credentials credentials, String address) {

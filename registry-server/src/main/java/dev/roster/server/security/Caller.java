@@ -9,17 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a request.
+ * The authenticated principal of a request.
  *
- * @param name name of the user, {@code namespace:application} of an application, {@code name@provider} of somebody whom a provider has
- *     vouched for; {@link #ANONYMOUS} when security is switched off
- * @param rights what the caller may do where
- * @param means how the caller has shown who it is
+ * @param name a user name, {@code namespace:application} for an application, {@code name@provider} for an external
+ *     user; {@link #ANONYMOUS} when security is disabled
+ * @param rights its permissions
+ * @param means how it authenticated
  * @param address IP address that the request came from
  * @param token the token used, null for other means
- * @param secrets of which namespaces the caller may read the secrets of configuration
- * @param userRevision store revision of the user for which the password was right, 0 for other means
- * @param voucher what a provider has said of the caller, null for those whom Roster knows itself
+ * @param secrets the namespaces whose configuration secrets it may read
+ * @param userRevision store revision of the user at the password check, 0 for other means
+ * @param voucher the identity asserted by a provider, null for Roster's own users and applications
  */
 public record Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
         SecretsRight secrets, long userRevision, @Nullable ExternalIdentity voucher) {
@@ -27,54 +27,54 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     /** Name of the caller when security is switched off; no user can have it. */
     public static final String ANONYMOUS = "(anonymous)";
 
-    /** Makes a caller whom no provider has vouched for. */
+    /** Creates a caller without an external identity. */
     public Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
             SecretsRight secrets, long userRevision) {
         this(name, rights, means, address, token, secrets, userRevision, null);
     }
 
-    /** Makes a caller that has a role everywhere, and has shown no password. */
+    /** Creates a caller with a global role and no user revision. */
     public Caller(String name, Role role, Means means, String address, @Nullable TokenId token, SecretsRight secrets) {
         this(name, Rights.of(role), means, address, token, secrets, 0);
     }
 
-    /** Makes a caller that has a role everywhere, and may read no secrets. */
+    /** Creates a caller with a global role and no access to secrets. */
     public Caller(String name, Role role, Means means, String address, @Nullable TokenId token) {
         this(name, role, means, address, token, SecretsRight.NONE);
     }
 
-    /** How a caller has shown who it is. */
+    /** How a caller authenticated. */
     public enum Means {
         PASSWORD, TOKEN, CERTIFICATE, NONE
     }
 
     /**
-     * Tells whether the caller may read the secrets of a namespace. It is a right of its own: no role has it, so who
-     * administers does not see the passwords of others by the way.
+     * Returns whether the caller may read the secrets of a namespace. No role includes this right, so admins do not see
+     * other teams' passwords by accident.
      */
     public boolean readsSecrets(NamespaceName namespace) {
         return secrets.includes(namespace);
     }
 
-    /** Tells whether the caller may do everything that another may. */
+    /** Returns whether the caller may do everything that another may. */
     boolean mayDoAllOf(Caller other) {
         return rights.include(other.rights) && secrets.includes(other.secrets);
     }
 
     /**
-     * Refuses the caller unless it may read the secrets of a namespace.
+     * Requires the right to read the secrets of a namespace.
      *
-     * @throws ForbiddenException if it may not
+     * @throws ForbiddenException if the caller lacks it
      */
     public void requireSecrets(NamespaceName namespace) {
         requireSecrets(namespace, "namespace " + namespace);
     }
 
     /**
-     * Refuses the caller unless it may read the secrets of a namespace.
+     * Requires the right to read the secrets of a namespace.
      *
-     * @param of what they are needed of, such as {@code item shop/orders}
-     * @throws ForbiddenException if it may not
+     * @param of the resource for the error message, such as {@code item shop/orders}
+     * @throws ForbiddenException if the caller lacks it
      */
     public void requireSecrets(NamespaceName namespace, String of) {
         if (!readsSecrets(namespace)) {
@@ -82,16 +82,15 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         }
     }
 
-    /** Tells whether the caller may do something at a place: for lists, which leave out what it may not see. */
+    /** Returns whether the caller has a role in a scope; used to filter lists. */
     public boolean may(Role needed, AccessScope place) {
         return rights.allow(needed, place);
     }
 
     /**
-     * Refuses the caller unless it may do something at a place. It is asked before anything is looked up, so that the answer does not
-     * tell what is there.
+     * Requires a role in a scope. Call it before any lookup, so that the response does not reveal what exists.
      *
-     * @throws ForbiddenException if it may not
+     * @throws ForbiddenException if the caller lacks it
      */
     public void require(Role needed, AccessScope place) {
         if (!may(needed, place)) {
@@ -101,10 +100,10 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     }
 
     /**
-     * Refuses the caller unless it may do something to anything of a kind at least. Whoever asks this looks at each thing for itself.
+     * Requires a role on at least one resource of a kind. The calling code must still check each resource.
      *
      * @param kind null for anything in the namespace
-     * @throws ForbiddenException if there is nothing
+     * @throws ForbiddenException if the caller has it on none
      */
     public void requireSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
         if (!rights.allowSomewhere(needed, namespace, kind)) {
@@ -113,32 +112,32 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         AuditContext.allowed(needed, () -> rights.reasonsSomewhere(needed, namespace, kind));
     }
 
-    /** Tells whether the caller may do something to every key of a range, by one grant or by several together. */
+    /** Returns whether the caller has a role on every key of a range, through one or several grants. */
     public boolean mayKeys(Role needed, NamespaceName namespace, KeyRange range) {
         return rights.allowKeys(needed, namespace, range);
     }
 
-    /** Returns the parts of a range to which the caller may do something, in order and apart: for lists, which leave out the rest. */
+    /** Returns the sorted, disjoint parts of a range on which the caller has a role; used to filter lists. */
     public List<KeyRange> allowedKeys(Role needed, NamespaceName namespace, KeyRange range) {
         return rights.allowedKeys(needed, namespace, range);
     }
 
     /**
-     * Refuses the caller unless it may do something to every key of a range, whether there are such keys or not.
+     * Requires a role on every key of a range, whether or not the keys exist.
      *
-     * @throws ForbiddenException if it may not
+     * @throws ForbiddenException if the caller lacks it
      */
     public void requireKeys(Role needed, NamespaceName namespace, KeyRange range) {
         if (!mayKeys(needed, namespace, range)) {
             throw ForbiddenException.of(needed, AccessScope.of(Kind.KV, namespace, KeyNames.of(range)), rights);
         }
-        // Most calls on keys have no entry, and finding the reason costs more than the decision.
+        // Most key calls have no audit entry, and finding the reason costs more than the check.
         if (AuditContext.current().isPresent()) {
             AuditContext.allowed(needed, () -> rights.reasonsForKeys(needed, namespace, range));
         }
     }
 
-    /** Refuses the caller unless it is one of some users, or an admin. */
+    /** Requires the caller to be one of these users or an admin. */
     void requireAdminOr(Collection<UserName> users) {
         if (users.stream().noneMatch(user -> user.value().equals(name))) {
             require(Role.ADMIN, AccessScope.EVERYWHERE);
@@ -146,9 +145,9 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     }
 
     /**
-     * Refuses callers of whom nobody can tell later what they may do then.
+     * Requires a caller whose rights can be checked again later.
      *
-     * @throws ForbiddenException if only a provider knows the caller, and only now
+     * @throws ForbiddenException if the caller is an external user
      */
     public void requireKnownLater() {
         if (ExternalIdentity.isOfPerson(name)) {
@@ -157,9 +156,9 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     }
 
     /**
-     * Refuses applications where somebody has to judge.
+     * Requires a human caller, for approvals.
      *
-     * @throws ForbiddenException if the caller is one
+     * @throws ForbiddenException if the caller is an application
      */
     public void requirePerson() {
         if (name.indexOf(':') >= 0) {

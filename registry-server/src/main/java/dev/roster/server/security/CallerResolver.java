@@ -7,8 +7,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Tells which caller a token, a user or a voucher stands for in a view, with the rights that it has there. May be used by any thread, and
- * never waits.
+ * Resolves a token, user or external identity to a caller with its rights in a store view. Thread-safe and
+ * non-blocking.
  */
 public final class CallerResolver {
     private final InstantSource clock;
@@ -16,9 +16,9 @@ public final class CallerResolver {
     private final RightsResolver resolver = new RightsResolver();
 
     /**
-     * Makes it.
+     * Creates the resolver.
      *
-     * @param used learns which tokens are shown
+     * @param used notified of each token that is presented
      */
     public CallerResolver(InstantSource clock, UsedTokens used) {
         this.clock = clock;
@@ -58,15 +58,15 @@ public final class CallerResolver {
         });
     }
 
-    /** Returns the caller that a user is who has shown the password. */
+    /** Returns the caller for a user authenticated by password. */
     Caller callerOf(ReadView view, StoredUser user, String address) {
         return user.caller(resolver.of(view, user.user()), address);
     }
 
     /**
-     * Returns whom a provider has vouched for, empty for an application that is not there.
+     * Returns the caller for an external identity, empty if its application does not exist.
      *
-     * @param means what was shown to the provider
+     * @param means how it authenticated with the provider
      */
     Optional<Caller> findCaller(ReadView view, ExternalIdentity voucher, Caller.Means means, String address) {
         return switch (voucher) {
@@ -80,7 +80,7 @@ public final class CallerResolver {
         };
     }
 
-    /** Returns a user or an application as a caller who has shown nothing, with no rights if there is none of this name. */
+    /** Returns a user or application by name, without authentication; it has no rights if it does not exist. */
     Caller named(ReadView view, String name, String address) {
         Optional<Rights> rights = UserName.isValid(name)
                 ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()))

@@ -2,7 +2,7 @@ package dev.roster.server.security;
 
 import java.security.cert.X509Certificate;
 
-/** What a caller shows to say who it is. Neither form prints its secret. */
+/** What a caller presents to authenticate. No form prints its secret. */
 public sealed interface Credentials {
 
     /**
@@ -21,7 +21,7 @@ public sealed interface Credentials {
     /**
      * A token.
      *
-     * @param secret what the caller was given when the token was made
+     * @param secret the secret returned when the token was issued
      */
     record Bearer(String secret) implements Credentials {
         @Override
@@ -31,9 +31,9 @@ public sealed interface Credentials {
     }
 
     /**
-     * The certificate of a connection. Whoever has shown it has its key, and it comes from an authority that the server trusts.
+     * A TLS client certificate. The client has proved that it holds the key, and the server trusts the issuer.
      *
-     * @param certificate that of the caller itself
+     * @param certificate the leaf certificate
      */
     record Certificate(X509Certificate certificate) implements Credentials {
         @Override

@@ -4,17 +4,16 @@ import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity.Person;
 import java.util.Optional;
 
-/** Knows people by name and password, as LDAP directories do. May be used by any thread. */
+/** An external user directory that checks passwords, such as LDAP. Thread-safe. */
 public interface Directory {
 
-    /** Returns its name. */
     String name();
 
     /**
-     * Returns who somebody is, empty if name and password do not fit. Takes some seconds at most.
+     * Returns the person, empty if name or password is wrong. Takes a few seconds at most.
      *
-     * @param name in whatever form it was given, without that of the directory
-     * @throws ProviderAwayException if it cannot be asked now
+     * @param name the name in any form, without the directory suffix
+     * @throws ProviderAwayException if the directory is unreachable
      */
     Optional<Person> find(String name, String password);
 }

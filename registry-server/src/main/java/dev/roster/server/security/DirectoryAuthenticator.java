@@ -17,13 +17,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets in people of a directory by their name and password there. A name that a user of Roster has is theirs; who has the same in the
- * directory adds its name: {@code eve@corp}. Whoever guesses is slowed down as for users of Roster, so the directory is not asked more often
- * than that. May be used by any thread.
+ * Authenticates directory users by name and password. A Roster user takes precedence; a directory user with the same
+ * name adds the directory's name: {@code eve@corp}. Login rate limiting applies as for Roster users, which also
+ * protects the directory. Thread-safe.
  */
 public final class DirectoryAuthenticator implements Authenticator {
 
-    /** Checks at once: they wait for the directory most of the time, and none of them takes a place of users of Roster. */
+    /** Concurrent checks. They mostly wait for the directory, and do not use the permits of Roster users. */
     private static final int PERMITS = 16;
 
     private final Authenticator own;
@@ -37,10 +37,10 @@ public final class DirectoryAuthenticator implements Authenticator {
     private final BooleanSupplier hasUsers;
 
     /**
-     * Makes it.
+     * Creates the authenticator.
      *
-     * @param own knows users and tokens of Roster
-     * @param hasUsers false until what was there before this start is in the store
+     * @param own authenticates Roster's users and tokens
+     * @param hasUsers false until the store has the data from before this start
      */
     public DirectoryAuthenticator(Authenticator own, Directory directory, Store store, CallerResolver callers,
             AuditLog audit,
@@ -77,7 +77,7 @@ public final class DirectoryAuthenticator implements Authenticator {
         if (known.isPresent()) {
             return known.get();
         }
-        // It may be a user of Roster whom another member has made a moment ago.
+        // It may be a Roster user that was just created on another member.
         boolean decides = catchUp();
         if (there(credentials) == null) {
             return own.authenticate(credentials, address);
@@ -88,7 +88,7 @@ public final class DirectoryAuthenticator implements Authenticator {
                 () -> ask(there, attempt, address, decides));
     }
 
-    /** Brings this replica up to date; tells whether whom it does not know then is no user of Roster. */
+    /** Brings the replica up to date; returns whether a missing user is then certain not to exist. */
     private boolean catchUp() {
         try {
             Outcome.await(store.linearizableView());
@@ -121,12 +121,12 @@ public final class DirectoryAuthenticator implements Authenticator {
         return callers.findCaller(store.view(), person, Caller.Means.PASSWORD, address);
     }
 
-    /** Returns what is for the directory, with the name as it is there; null for what is for Roster. */
+    /** Returns the credentials for the directory, with the name normalized; null if they are for Roster. */
     private Credentials.@Nullable Password there(Credentials credentials) {
         if (!(credentials instanceof Credentials.Password password)) {
             return null;
         }
-        // Directories take several forms for the same name, and whoever guesses must not gain by that.
+        // Directories accept several forms of a name; normalize, so that variants cannot evade rate limiting.
         String name = Normalizer.normalize(password.user(), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
         if (!Person.isName(name)) {
             return null;

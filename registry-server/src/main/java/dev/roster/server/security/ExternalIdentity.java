@@ -6,39 +6,38 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
 
-/** What a provider says of a caller: somebody else who knows people or programs, as a company's identity provider does. */
+/** A caller's identity as asserted by an external provider, such as a company's identity provider. */
 public sealed interface ExternalIdentity {
 
-    /** Returns the name of the provider. */
     String provider();
 
-    /** Returns until when it holds. */
+    /** Returns when the assertion expires. */
     Instant end();
 
-    /** Tells whether a caller of this name is a person whom only a provider knows. */
+    /** Returns whether a caller name denotes an external user. */
     static boolean isOfPerson(String callerName) {
         return callerName.indexOf('@') > 0;
     }
 
     /**
-     * Somebody who is no user of Roster.
+     * An external user.
      *
      * @param provider name of the provider
-     * @param name who they are there
-     * @param groups the groups that they are in, by the names that these have in Roster
-     * @param end until when it holds
+     * @param name the user's name at the provider
+     * @param groups the user's groups, by their Roster names
+     * @param end when the assertion expires
      */
     record Person(String provider, String name, SortedSet<UserName> groups, Instant end) implements ExternalIdentity {
 
-        /** A colon would make an application of them, and a slash end a part of a key. */
+        /** Excludes the colon, which marks applications, and the slash, which separates key segments. */
         private static final Pattern FORM = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._+'@-]{0,127}");
 
-        /** Tells whether somebody can be called so. */
+        /** Returns whether a name is valid. */
         static boolean isName(String text) {
             return FORM.matcher(text).matches();
         }
 
-        /** Refuses names that could be taken for others with {@link InvalidArgumentException}, field {@code name}. */
+        /** Rejects invalid or ambiguous names with {@link InvalidArgumentException}, field {@code name}. */
         public Person {
             if (!isName(name)) {
                 throw new InvalidArgumentException("name", name,
@@ -47,19 +46,19 @@ public sealed interface ExternalIdentity {
             groups = Collections.unmodifiableSortedSet(groups);
         }
 
-        /** Returns what the caller is called, as no user and no application can be. */
+        /** Returns the caller name, which cannot collide with a user or an application. */
         String callerName() {
             return name + '@' + provider;
         }
     }
 
     /**
-     * A program that runs where the provider can tell which one it is.
+     * A workload identity: a program that its platform identifies.
      *
      * @param provider name of the provider
-     * @param application which it is in Roster
+     * @param application the Roster application that it maps to
      * @param secrets the secrets that it may read
-     * @param end until when it holds
+     * @param end when the assertion expires
      */
     record Workload(String provider, ApplicationName application, SecretsRight secrets, Instant end)
             implements

@@ -9,20 +9,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts failed log-ins of one kind, and slows down where there were many: a number of them is free, each is forgotten after its
- * share of a minute, and whoever comes while they are too many waits for a turn. So nobody is locked out, and guessing goes no
- * faster than the number a minute. The table is bounded; when it is full the entry that was used longest ago makes room. May
- * be used by any thread.
+ * A leaky bucket of failed logins per key. Some failures are free, and they drain at that number per minute; while the
+ * bucket is full, attempts wait for a turn. So no user is locked out, yet guessing is limited to that rate. The table
+ * is bounded, with LRU eviction. Thread-safe.
  */
 final class FailedLogins {
 
-    /** In which time as many failures are forgotten as are free. */
+    /** The time in which a full bucket drains. */
     static final Duration WINDOW = Duration.ofMinutes(1);
 
-    /** Longest wait for a turn; whoever would wait longer is told to come again. */
+    /** The longest wait for a turn; beyond it the attempt is rejected with a retry time. */
     static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
-    /** Most entries: some megabytes. */
+    /** Maximum number of entries: some megabytes. */
     static final int MAX_ENTRIES = 10_000;
 
     private final int free;
@@ -38,9 +37,9 @@ final class FailedLogins {
     };
 
     /**
-     * Makes it.
+     * Creates the table.
      *
-     * @param free failures that slow nobody down, and how many a minute there may be beyond
+     * @param free the number of failures without delay, and the rate per minute beyond it
      */
     FailedLogins(int free, InstantSource clock) {
         this.free = free;
@@ -49,26 +48,25 @@ final class FailedLogins {
     }
 
     /**
-     * What is known of somebody.
+     * The state of one key.
      *
-     * @param forgotten when all failures are forgotten, if there are no others
-     * @param lastTurn the last turn that was given
+     * @param forgotten when the bucket will be empty, without further failures
+     * @param lastTurn the last turn handed out
      */
     private record Count(Instant forgotten, Instant lastTurn) {}
 
-    /** Tells whether there were too many failures. */
+    /** Returns whether there were too many failures. */
     boolean areMany(String who) {
         return areMany(who, free);
     }
 
-    /** Tells whether there were as many failures as that. */
+    /** Returns whether there were at least {@code many} recent failures. */
     synchronized boolean areMany(String who, int many) {
         return turn(counts.get(who), many) != null;
     }
 
     /**
-     * Returns how long to wait for a turn, zero unless there were as many failures as that. Turns are given in the order in which
-     * they are asked for.
+     * Returns the wait for a turn, zero below {@code many} recent failures. Turns are first come, first served.
      *
      * @throws TooManyAttemptsException if it would take longer than {@link #LONGEST_WAIT}
      */
@@ -99,7 +97,6 @@ final class FailedLogins {
         return afterOthers.isAfter(next) ? afterOthers : next;
     }
 
-    /** Notes a failure. */
     synchronized void failed(String who) {
         Instant now = clock.instant();
         Count count = counts.get(who);

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the user {@code admin} in a store that has no users. Its password is always in a file before it is in the store, and
- * the file is the one source of it: a member that was interrupted proposes the password in its file again, whatever has
- * become of its earlier proposal. So there is no moment in which an admin exists whose password nobody can read.
+ * Creates the user {@code admin} in a store without users. The password is always written to a file before the store,
+ * and the file is its only source: an interrupted member proposes the same password again, whatever became of its
+ * earlier proposal. So an admin whose password cannot be read never exists.
  *
- * <p>When several members start at once each has a password in a file of its own; the store takes the first one, and the
- * others delete their files, as they are of no use.
+ * <p>If several members start at once, each has its own password file. The store takes the first proposal, and the
+ * other members delete their files.
  */
 public final class FirstAdmin {
 
@@ -44,10 +44,10 @@ public final class FirstAdmin {
     public sealed interface Settled {
 
         /**
-         * This member has made the first admin.
+         * This member created the first admin.
          *
          * @param password the password, to be shown this once
-         * @param file where it is, too
+         * @param file the file that also holds it
          */
         record Created(String password, Path file) implements Settled {
             @Override
@@ -65,9 +65,9 @@ public final class FirstAdmin {
     }
 
     /**
-     * Makes the first admin unless there are users. It may be called again after any failure.
+     * Creates the first admin unless users exist. Safe to retry after any failure.
      *
-     * @throws dev.roster.server.store.StoreException if the store does not answer now
+     * @throws dev.roster.server.store.StoreException if the store is unavailable
      * @throws IOException if the file cannot be read or written; then nothing was proposed
      */
     public Settled ensure() throws IOException {

@@ -13,18 +13,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A role in a namespace: on all that is in it, on one kind of things, or on some of these by name.
+ * A role in a namespace: on all of it, on one kind of resource, or on resources by name.
  *
  * @param role any but {@link Role#NONE}; {@link Role#ADMIN} on the whole namespace only
  * @param kind null for the whole namespace
- * @param name null for all of the kind; else a name, or the beginning of names and {@code *}; of keys as {@link KeyNames} has it
+ * @param name null for all of the kind; else a name, or a prefix followed by {@code *}; keys as in {@link KeyNames}
  */
 public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]{0,127}\\*?");
     private static final Pattern TEXT = Pattern.compile("(\\S+)(?: ([a-z]+)(?:/(\\S+))?)?");
 
-    /** Refuses what makes no sense with {@link InvalidArgumentException}. */
+    /** Rejects invalid combinations with {@link InvalidArgumentException}. */
     public Grant {
         if (role == Role.NONE) {
             throw new InvalidArgumentException("role", role.label(), "reader, application, editor or admin");
@@ -44,12 +44,12 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         }
     }
 
-    /** Makes a grant on a whole namespace. */
+    /** Creates a grant on a whole namespace. */
     public Grant(Role role) {
         this(role, null, null);
     }
 
-    /** Returns a grant on a key, a prefix or all keys; empty for any other range, which no grant can say. */
+    /** Returns a grant on a key, a prefix or all keys; empty for any other range, which no grant can express. */
     public static Optional<Grant> onKeys(Role role, KeyRange range) {
         if (range.equals(KeyRange.ALL)) {
             return Optional.of(new Grant(role, Kind.KV, null));
@@ -59,7 +59,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
                 : Optional.empty();
     }
 
-    /** Reads what {@link #toString} writes, such as {@code editor items/orders-*}. */
+    /** Parses the output of {@link #toString}, such as {@code editor items/orders-*}. */
     public static Grant parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
@@ -79,21 +79,21 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
                 "a role, and what it is on unless that is the whole namespace: editor, or editor items/orders-*");
     }
 
-    /** Returns the keys that it is on, empty if it is on other things. */
+    /** Returns the key range that it covers, empty if it is on other resources. */
     public Optional<KeyRange> keys() {
         return kind == null || kind == Kind.KV
                 ? Optional.of(name == null ? KeyRange.ALL : KeyNames.parse(name))
                 : Optional.empty();
     }
 
-    /** Returns what members have to know to read all of some grants. */
+    /** Returns the data version that members need to read these grants. */
     static DataVersion dataVersion(Collection<Grant> grants) {
         return grants.stream().noneMatch(grant -> grant.kind == Kind.KV)
                 ? DataVersion.GRANTS
                 : DataVersion.KEYS;
     }
 
-    /** Tells whether it is on a place of its namespace. */
+    /** Returns whether it covers a scope in its namespace. */
     boolean covers(@Nullable Kind where, @Nullable String what) {
         if (kind == null || stem().isEmpty()) {
             return kind == null || kind == where;
@@ -101,12 +101,11 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         return kind == where && what != null && (isPrefix() ? what.startsWith(stem()) : what.equals(stem()));
     }
 
-    /** Tells whether it is on names that begin with something. */
     boolean isPrefix() {
         return name != null && name.endsWith("*");
     }
 
-    /** Returns the name, or the beginning of names; empty for all. */
+    /** Returns the name or prefix; empty for all. */
     String stem() {
         return name == null ? "" : isPrefix() ? name.substring(0, name.length() - 1) : name;
     }

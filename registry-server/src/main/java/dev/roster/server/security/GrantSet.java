@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody was granted in one namespace, so arranged that a decision costs the same however many grants there are. Immutable.
+ * A grantee's grants in one namespace, indexed so that the cost of a check does not grow with their number. Immutable.
  */
 public final class GrantSet {
 
@@ -26,10 +26,10 @@ public final class GrantSet {
     private final Role whole;
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
     private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
-    /** Made when they are asked for, since most callers never use keys. */
+    /** Built lazily, since most callers never use keys. */
     private final Map<Role, GrantedKeyRanges> keys = new ConcurrentHashMap<>();
 
-    /** The roles on one kind of things: on all, on names, and on beginnings of names. */
+    /** The roles on one kind of resource: on all, by name and by prefix. */
     private static final class Names {
         private Role all = Role.NONE;
         private Role highest = Role.NONE;
@@ -83,12 +83,12 @@ public final class GrantSet {
         this.whole = onWhole;
     }
 
-    /** Returns the grants, in an order of their own. */
+    /** Returns the grants, sorted by their text. */
     public List<Grant> grants() {
         return grants;
     }
 
-    /** Returns a grant that gives a role on something of the namespace; empty if none does. */
+    /** Returns a grant that gives a role in a scope; empty if none does. */
     Optional<Grant> giving(Role needed, @Nullable Kind kind, @Nullable String name) {
         return grants.stream().filter(grant -> grant.role().includes(needed) && grant.covers(kind, name)).findFirst();
     }
@@ -110,7 +110,7 @@ public final class GrantSet {
         return onKeys.entrySet().stream().filter(one -> one.getKey().role().includes(needed));
     }
 
-    /** Returns the highest role on something of the namespace. */
+    /** Returns the highest role in a scope. */
     Role on(@Nullable Kind kind, @Nullable String name) {
         Names names = kind == null ? null : kinds.get(kind);
         return names == null ? whole : Names.higher(whole, names.on(name));
@@ -127,9 +127,9 @@ public final class GrantSet {
         return highest;
     }
 
-    /** Tells whether every grant of another set is covered by one of these. */
+    /** Returns whether every grant of another set is covered by one of these. */
     boolean includes(GrantSet other) {
-        // A name that ends with * is covered by beginnings of names alone, since no thing has such a name.
+        // A name that ends with * matches only prefix grants, since no resource has such a name.
         return other.grants.stream().allMatch(grant -> on(grant.kind(), grant.name()).includes(grant.role()));
     }
 

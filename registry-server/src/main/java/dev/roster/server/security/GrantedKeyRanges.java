@@ -10,12 +10,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The keys on which somebody has a role. Ranges that touch are joined, so a range is covered only if a single one holds it. Immutable. */
+/**
+ * The key ranges on which a role is granted. Adjacent and overlapping ranges are merged, so a range is covered only if
+ * a single one contains it. Immutable.
+ */
 final class GrantedKeyRanges {
 
     static final GrantedKeyRanges NONE = new GrantedKeyRanges(List.of());
 
-    /** Of the ends of ranges, where null is after every key. */
+    /** Orders range ends; null is after every key. */
     private static final Comparator<@Nullable Key> ENDS = Comparator.nullsLast(Comparator.<Key>naturalOrder());
 
     private final NavigableMap<Key, KeyRange> byFirstKey = new TreeMap<>();
@@ -28,14 +31,14 @@ final class GrantedKeyRanges {
         }
     }
 
-    /** Tells whether it has all keys of a range. One that ends before it begins counts as its first key. */
+    /** Returns whether all keys of a range are covered. An inverted range counts as its first key. */
     boolean covers(KeyRange range) {
         Map.Entry<Key, KeyRange> before = byFirstKey.floorEntry(range.from());
         return before != null && before.getValue().contains(range.from())
                 && ENDS.compare(range.to(), before.getValue().to()) <= 0;
     }
 
-    /** Returns the parts of a range that it has, in order. */
+    /** Returns the covered parts of a range, in order. */
     List<KeyRange> within(KeyRange range) {
         return byFirstKey.values().stream()
                 .map(own -> new KeyRange(own.from().compareTo(range.from()) > 0 ? own.from() : range.from(),

@@ -6,44 +6,40 @@ import dev.roster.server.store.KeyRange;
 import java.util.Locale;
 
 /**
- * Who can be granted something: a user, a group of users, or an application. Written {@code user:eve}, {@code group:payments} and
- * {@code application:shop:orders}.
+ * The recipient of a grant: a user, a group of users, or an application. Written {@code user:eve},
+ * {@code group:payments} and {@code application:shop:orders}.
  *
  * @param kind which of them
  * @param name its name
  */
 public record Grantee(Kind kind, String name) {
 
-    /** Kinds of holders. */
     public enum Kind {
         USER, GROUP, APPLICATION
     }
 
-    /** Refuses names that none of the kind can have with {@link InvalidArgumentException}. */
+    /** Rejects a name that is invalid for the kind with {@link InvalidArgumentException}. */
     public Grantee {
-        // Made to be checked: the text is kept, which is all that is needed from then on.
+        // Parsed only for validation.
         var _ = switch (kind) {
             case USER, GROUP -> new UserName(name);
             case APPLICATION -> ApplicationName.parse(name);
         };
     }
 
-    /** Returns a user as a holder. */
     public static Grantee of(UserName user) {
         return new Grantee(Kind.USER, user.value());
     }
 
-    /** Returns an application as a holder. */
     public static Grantee of(ApplicationName application) {
         return new Grantee(Kind.APPLICATION, application.toString());
     }
 
-    /** Returns a group as a holder. */
     public static Grantee ofGroup(UserName group) {
         return new Grantee(Kind.GROUP, group.value());
     }
 
-    /** Reads what {@link #toString} writes. */
+    /** Parses the output of {@link #toString}. */
     public static Grantee parse(String text) {
         int colon = text.indexOf(':');
         for (Kind kind : Kind.values()) {
@@ -55,7 +51,7 @@ public record Grantee(Kind kind, String name) {
                 "user:NAME, group:NAME or application:NAMESPACE:NAME");
     }
 
-    /** Returns the key that is there as long as the holder is. */
+    /** Returns the store key of the grantee itself. */
     Key key() {
         return switch (kind) {
             case USER -> StoredUser.key(new UserName(name));
@@ -64,7 +60,7 @@ public record Grantee(Kind kind, String name) {
         };
     }
 
-    /** Returns the keys with what the holder was granted, one for each namespace. */
+    /** Returns the range of the grantee's grants, with one key per namespace. */
     KeyRange grants() {
         return KeyRange.prefix(StoredGrants.PREFIX + this + '/');
     }

@@ -27,13 +27,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who was granted what in a namespace. The admins of the namespace decide it. May be used by any thread; methods that change something
- * wait for the store.
- */
+/** Manages the grants of a namespace, on behalf of its admins. Thread-safe; writes block on the store. */
 public final class Grants {
 
-    /** Most grants of one holder in one namespace. */
+    /** Maximum number of grants per grantee and namespace. */
     public static final int MAX_OF_A_HOLDER = 200;
 
     private static final int READ_AT_ONCE = 500;
@@ -41,21 +38,20 @@ public final class Grants {
     private final Store store;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Grants(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
     }
 
     /**
-     * What a holder was granted in a namespace.
+     * A grantee's grants in a namespace.
      *
-     * @param holder who
-     * @param namespace where
-     * @param grants what; empty when it was taken away
-     * @param by who decided it last
-     * @param at when, by the clock of the member that took the request
-     * @param revision store revision of that
+     * @param holder the grantee
+     * @param namespace the namespace
+     * @param grants the grants; empty if they were revoked
+     * @param by who last changed them
+     * @param at when, by the receiving member's clock
+     * @param revision store revision of that change
      */
     public record Granted(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
             long revision) {
@@ -70,10 +66,10 @@ public final class Grants {
     }
 
     /**
-     * Lists who was granted something in a namespace.
+     * Lists the grantees of a namespace with their grants.
      *
      * @param limit most holders wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<Granted> list(Caller caller, NamespaceName namespace, int limit, @Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -96,10 +92,10 @@ public final class Grants {
     }
 
     /**
-     * Lists what a holder was granted in all namespaces; of a user, that of its groups too.
+     * Lists a grantee's grants in all namespaces, including those of a user's groups.
      *
      * @param limit most namespaces wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<Granted> listOf(Caller caller, Grantee holder, int limit, @Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
@@ -128,17 +124,17 @@ public final class Grants {
         return new Slice<>(view.revision().value(), found, null);
     }
 
-    /** Returns what a holder was granted in a namespace; empty if nothing. */
+    /** Returns a grantee's grants in a namespace; empty if there are none. */
     public Optional<Granted> get(Caller caller, NamespaceName namespace, Grantee holder) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
         return store.view().find(StoredGrants.key(holder, namespace)).map(StoredGrants::of).map(Granted::of);
     }
 
     /**
-     * Says what a holder is granted in a namespace, instead of what it was.
+     * Replaces a grantee's grants in a namespace.
      *
-     * @param grants all of them, at most {@value #MAX_OF_A_HOLDER}; none takes everything away
-     * @param seen revision that the caller has seen, 0 if there was nothing; null replaces whatever there is
+     * @param grants the complete list, at most {@value #MAX_OF_A_HOLDER}; empty revokes all
+     * @param seen the expected revision, 0 if there were no grants; null for an unconditional write
      */
     public Granted put(Caller caller, NamespaceName namespace, Grantee holder, List<Grant> grants,
             @Nullable Long seen) {
@@ -182,15 +178,15 @@ public final class Grants {
     }
 
     /**
-     * Somebody who may do something.
+     * A grantee that has a permission.
      *
-     * @param holder who
-     * @param by what it follows from, for people: a role everywhere, a grant, or what every application may
+     * @param holder the grantee
+     * @param by a readable reason: a global role, a grant, or an application's implicit rights
      */
     public record Allowed(Grantee holder, String by) {}
 
     /**
-     * Tells who may do something at a place, by what they themselves have: members of a group are not named one by one.
+     * Lists the grantees that have a role in a scope directly; groups are not expanded to their members.
      *
      * @param limit most holders wanted, 1 or more
      * @return the first of them, users before groups before applications; one more than the limit if there are more

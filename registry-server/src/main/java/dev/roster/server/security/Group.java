@@ -6,12 +6,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Users who may do the same.
+ * A group of users with shared rights.
  *
- * @param name its name, of the form that users have
- * @param role what its members may do everywhere, besides what they may anyway
- * @param members who is in it
- * @param createdAt when it was made, by the clock of the member that took the request
+ * @param name its name, in the form of a user name
+ * @param role the global role that it adds to its members
+ * @param members its members
+ * @param createdAt when it was created, by the receiving member's clock
  * @param revision store revision of its last change
  */
 public record Group(UserName name, Role role, SortedSet<UserName> members, Instant createdAt, long revision) {

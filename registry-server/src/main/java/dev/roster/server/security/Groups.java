@@ -30,19 +30,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Groups of users, which admins make. May be used by any thread; methods that change something wait for the store. */
+/** Manages groups of users, on behalf of admins. Thread-safe; writes block on the store. */
 public final class Groups {
 
-    /** Most members of a group: all of them change in one transaction. */
+    /** Maximum number of members of a group: all of them change in one transaction. */
     public static final int MAX_MEMBERS = 300;
 
-    /** Most groups that a user is in. */
+    /** Maximum number of groups that a user is in. */
     static final int MAX_OF_A_USER = 100;
 
     private final Store store;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Groups(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
@@ -52,7 +51,7 @@ public final class Groups {
      * Lists groups by name.
      *
      * @param limit most groups wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<Group> list(Caller caller, int limit, @Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
@@ -68,7 +67,7 @@ public final class Groups {
     /** A group with what it was granted, in all namespaces. */
     public record GroupRights(Group group, List<Granted> granted) {}
 
-    /** Returns a group, to an admin and to its members. Others do not learn whether it is there. */
+    /** Returns a group to an admin or one of its members. Other callers cannot learn whether it exists. */
     public Optional<GroupRights> find(Caller caller, UserName name) {
         ReadView view = store.view();
         Optional<Group> found = StoredGroup.find(view, name).map(StoredGroup::group);
@@ -85,19 +84,19 @@ public final class Groups {
     }
 
     /**
-     * Makes or changes a group.
+     * Creates or updates a group.
      *
-     * @param role what members may do everywhere; null keeps the present one, which is none for a new group
-     * @param members all members, each a user who is there; null keeps the present ones
+     * @param role the global role; null keeps the current one (none for a new group)
+     * @param members all members, which must be existing users; null keeps the current ones
      */
     public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members) {
         return put(caller, name, role, members, null);
     }
 
     /**
-     * Makes or changes a group, unless others have changed it meanwhile.
+     * Creates or updates a group, with optimistic locking.
      *
-     * @param seen revision that the caller has seen, 0 if there was no such group; null changes whatever there is
+     * @param seen the expected revision, 0 if the group did not exist; null for an unconditional write
      */
     public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
             @Nullable Long seen) {

@@ -9,13 +9,13 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * How grants, refusals and the audit log write keys, which are any bytes. Printable ASCII stands for itself; every other byte, the space,
- * {@code %} and {@code *} are {@code %} and two hexadecimal digits. So one key begins with another exactly if their names do, and a
- * {@code *} at the end can mean a prefix.
+ * Text encoding of binary keys for grants, error messages and the audit log. Printable ASCII is kept; all other bytes,
+ * space, {@code %} and {@code *} are percent-encoded. The encoding preserves prefixes in both directions, so a trailing
+ * {@code *} can denote a prefix.
  */
 public final class KeyNames {
 
-    /** Longest name in a grant, without its {@code *}: a holder has 200 of them in one value. */
+    /** Maximum name length in a grant, without its {@code *}; up to 200 grants share one stored value. */
     static final int MAX_CHARACTERS = 512;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -36,7 +36,10 @@ public final class KeyNames {
         return name.toString();
     }
 
-    /** Returns the name of a range: {@code a}, {@code a*}, {@code *}, or for people {@code a up to c} and {@code a and all after it}. */
+    /**
+     * Returns the name of a range: {@code a}, {@code a*}, {@code *}, or, for display only, {@code a up to c} and
+     * {@code a and all after it}.
+     */
     public static String of(KeyRange range) {
         if (range.equals(KeyRange.ALL)) {
             return "*";
@@ -57,9 +60,9 @@ public final class KeyNames {
     }
 
     /**
-     * Reads the name of a key or a prefix. Characters that {@link #of} would not write stand for their UTF-8.
+     * Parses the name of a key or prefix. Unescaped characters that {@link #of} would escape are read as UTF-8.
      *
-     * @throws InvalidArgumentException if it is none, field {@code name}
+     * @throws InvalidArgumentException if it is malformed, field {@code name}
      */
     static KeyRange parse(String name) {
         boolean prefix = name.endsWith("*");

@@ -8,25 +8,24 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * How fast passwords may be tried. What somebody does at one address never keeps a user at another one out: failures count for a
- * user at an address, and for an address. Where many addresses try one user, each of them has fewer free attempts. May be used by any
- * thread.
+ * Login rate limiting. Failures count per user and address, and per address, so an attacker at one address never locks
+ * out a user at another. If many addresses try one user, each gets fewer free attempts. Thread-safe.
  */
 final class LoginThrottle {
 
-    /** Failures for a user at an address, a minute: ten guesses a minute take a good password's lifetime and more. */
+    /** Failures per minute for a user at one address. At this rate, guessing outlasts a good password. */
     static final int FAILURES_PER_USER = 10;
 
-    /** Failures from an address, a minute; more than for a user, since many may share one address. */
+    /** Failures per minute from one address; higher, since many users may share an address. */
     static final int FAILURES_PER_ADDRESS = 50;
 
-    /** Failures for a user at all addresses, a minute, from which on there is an attack: more than one address can make. */
+    /** Failures per minute for a user across all addresses that indicate an attack: more than one address can cause. */
     static final int FAILURES_OF_AN_ATTACK = 30;
 
     /** Free failures for a user at each address during an attack. */
     static final int FAILURES_UNDER_ATTACK = 3;
 
-    /** The part of an IPv6 address that is given to one customer; the rest they choose (RFC 6177, RFC 4291). */
+    /** The IPv6 prefix assigned to one customer, who can choose the rest (RFC 6177, RFC 4291). */
     private static final int IPV6_NETWORK_BYTES = 8;
 
     private final FailedLogins byUser;
@@ -40,14 +39,14 @@ final class LoginThrottle {
     }
 
     /**
-     * Somebody who tries to sign in.
+     * A login attempt.
      *
-     * @param user name, in a form that users can have
-     * @param network the address, of IPv6 the first half
+     * @param user the normalized user name
+     * @param network the address; for IPv6, its /64 prefix
      */
     record Attempt(String user, String network) {
         static Attempt of(Credentials.Password credentials, String address) {
-            // Names that no user can have count as one: they can be long, and there is nobody to protect.
+            // Invalid names share one entry: they can be long, and there is no account to protect.
             return new Attempt(UserName.isValid(credentials.user()) ? credentials.user() : "?",
                     LoginThrottle.network(address));
         }
@@ -57,7 +56,7 @@ final class LoginThrottle {
         }
     }
 
-    /** Tells whether an attempt needs a turn. */
+    /** Returns whether an attempt needs a turn. */
     boolean isSlow(Attempt attempt) {
         return byPair.areMany(attempt.pair(), free(attempt)) || byAddress.areMany(attempt.network());
     }

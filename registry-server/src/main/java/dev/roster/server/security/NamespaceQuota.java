@@ -13,32 +13,32 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * How much a namespace may have of what all of them share. Other limits, of the whole server and of one caller, hold besides.
+ * A namespace's limits on shared resources. Server-wide and per-caller limits apply as well.
  *
- * @param instances most instances of all its services together
- * @param items most items of configuration
- * @param streams most streams that follow something in it, at each member
- * @param requests most requests for something in it that are worked on at the same time, at each member
- * @param keys most keys of all its trees together; a lease of keys counts as one
- * @param keyBytes most bytes of these keys and their values
+ * @param instances maximum instances across its services
+ * @param items maximum configuration items
+ * @param streams maximum watch streams, per member
+ * @param requests maximum concurrent requests, per member
+ * @param keys maximum keys across its trees; a key lease counts as one
+ * @param keyBytes maximum bytes of these keys and their values
  */
 public record NamespaceQuota(int instances, int items, int streams, int requests, int keys, long keyBytes) {
 
-    /** Without a limit of its own. */
+    /** No limit. */
     public static final int NONE = Integer.MAX_VALUE;
 
-    /** Without a limit of its own, of bytes. */
+    /** No limit on bytes. */
     public static final long NO_BYTES = Long.MAX_VALUE;
 
-    /** That of a namespace of which nothing is said. */
+    /** The default quota. */
     public static final NamespaceQuota UNLIMITED = new NamespaceQuota(NONE, NONE, NONE, NONE);
 
     private static final String PREFIX = "security/quota/";
 
-    /** The second came with {@link DataVersion#KEYS}, and is written only where keys are limited. */
+    /** Version 2 came with {@link DataVersion#KEYS} and is written only if keys are limited. */
     private static final int VERSION = 2;
 
-    /** Refuses anything below 1 with {@link InvalidArgumentException}: whoever is to do nothing gets no grant. */
+    /** Rejects values below 1 with {@link InvalidArgumentException}; to deny access, withhold grants instead. */
     public NamespaceQuota {
         check("instances", instances);
         check("items", items);
@@ -48,12 +48,11 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
         check("keyBytes", keyBytes);
     }
 
-    /** Makes one that does not limit keys. */
+    /** Creates a quota that does not limit keys. */
     public NamespaceQuota(int instances, int items, int streams, int requests) {
         this(instances, items, streams, requests, NONE, NO_BYTES);
     }
 
-    /** Tells whether it says anything of keys. */
     public boolean limitsKeys() {
         return keys != NONE || keyBytes != NO_BYTES;
     }
@@ -64,7 +63,7 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
         }
     }
 
-    /** Returns that of a namespace. */
+    /** Returns the quota of a namespace. */
     public static NamespaceQuota of(ReadView view, NamespaceName namespace) {
         return view.find(key(namespace)).map(NamespaceQuota::read).orElse(UNLIMITED);
     }

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The file with the password of the first admin, which only the owner of the process may read: either one that this class
- * fills with a random password, or one that the operator has put there, which is only ever read. Not for several threads.
+ * The file with the first admin's password. Either this class generates it, readable only by the process owner, or the
+ * operator supplies it and it is only read. Not thread-safe.
  */
 public final class PasswordFile {
 
-    /** Length of a password of ours; with {@link #ALPHABET} it has 140 random bits. */
+    /** Length of a generated password; with {@link #ALPHABET} it has 140 random bits. */
     private static final int PASSWORD_CHARACTERS = 24;
 
     /** Letters and digits, without those that look like one another. */
@@ -39,7 +39,7 @@ public final class PasswordFile {
         this.random = random;
     }
 
-    /** Returns a file that is filled with a random password when it is needed, and deleted when it is no longer right. */
+    /** Returns a file that is filled with a random password on demand, and deleted when that is outdated. */
     public static PasswordFile generated(Path path, SecureRandom random) {
         return new PasswordFile(path, true, random);
     }
@@ -49,7 +49,6 @@ public final class PasswordFile {
         return new PasswordFile(path, false, random);
     }
 
-    /** Returns where the file is. */
     public Path path() {
         return path;
     }
@@ -66,7 +65,7 @@ public final class PasswordFile {
     /**
      * A password that is on disk.
      *
-     * @param random whether it was made up just now, so that nobody can guess it; what was there already may be anybody's choice
+     * @param random whether it was just generated and so is unguessable; an existing one may be weak
      */
     record Found(String password, boolean random) {
         @Override
@@ -75,7 +74,7 @@ public final class PasswordFile {
         }
     }
 
-    /** Returns the password in the file, after it has filled the file if that is for it to do. */
+    /** Returns the password, first generating it if the file is a generated one and has none. */
     Found readOrCreate() throws IOException {
         Optional<String> present = read();
         if (present.isPresent()) {
@@ -91,14 +90,14 @@ public final class PasswordFile {
         return new Found(password, true);
     }
 
-    /** Deletes the file if it is ours. */
+    /** Deletes the file, unless the operator supplied it. */
     void discard() throws IOException {
         if (ours) {
             Files.deleteIfExists(path);
         }
     }
 
-    /** Writes the whole file or nothing, and has it on disk before it returns. */
+    /** Writes the file atomically and syncs it to disk. */
     private void write(String password) throws IOException {
         Path fresh = path.resolveSibling(path.getFileName() + ".new");
         Files.deleteIfExists(fresh);
@@ -121,7 +120,7 @@ public final class PasswordFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** The name of a file is on disk only when its directory is. */
+    /** A rename is durable only once the directory is synced. */
     private static void syncDirectory(Path directory) throws IOException {
         if (!isPosix()) {
             return;

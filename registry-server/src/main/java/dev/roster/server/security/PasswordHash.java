@@ -5,11 +5,11 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * What is kept of a password: PBKDF2 with HMAC-SHA-512 (RFC 8018).
+ * A stored password hash: PBKDF2 with HMAC-SHA-512 (RFC 8018).
  *
- * @param iterations how often the function was repeated
- * @param salt random bytes of this password alone
- * @param hash the outcome, 32 bytes
+ * @param iterations the iteration count
+ * @param salt random bytes, unique to this password
+ * @param hash the derived key, 32 bytes
  */
 record PasswordHash(int iterations, Value salt, Value hash) {
 

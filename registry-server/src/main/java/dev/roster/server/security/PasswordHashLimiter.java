@@ -12,12 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Lets few passwords be checked at once, and of one address fewer; whoever has failed often waits for a turn. May be used by any thread.
- */
+/** Limits concurrent password checks, in total and per address, and delays throttled attempts. Thread-safe. */
 final class PasswordHashLimiter {
 
-    /** Addresses share this many queues for the check of passwords, so that one that tries many holds up few others. */
+    /** Addresses are hashed onto this many queues, so that one busy address delays few others. */
     private static final int LANES = 64;
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
@@ -27,10 +25,10 @@ final class PasswordHashLimiter {
     private final List<Semaphore> lanes;
 
     /**
-     * Makes it.
+     * Creates the limiter.
      *
-     * @param permits how many passwords are checked at once, 1 or more
-     * @param pause lets a thread wait
+     * @param permits the number of concurrent checks, 1 or more
+     * @param pause sleeps the calling thread
      */
     PasswordHashLimiter(int permits, Pause pause) {
         this.pause = pause;
@@ -39,10 +37,10 @@ final class PasswordHashLimiter {
     }
 
     /**
-     * Checks a password when it is its turn.
+     * Runs a password check once permits and rate limiting allow it.
      *
-     * @param hadTurn whether the attempt has waited for one already
-     * @param known what is known meanwhile, so that nothing has to be checked
+     * @param hadTurn whether the attempt has already waited for a turn
+     * @param known returns a result cached in the meantime, which saves the check
      */
     <T> T take(LoginThrottle counted, Attempt attempt, boolean hadTurn, Supplier<Optional<T>> known,
             Supplier<T> check) {
@@ -57,7 +55,7 @@ final class PasswordHashLimiter {
                     if (meanwhile.isPresent()) {
                         return meanwhile.get();
                     }
-                    // Others that waited with this one may have failed meanwhile; then it needs a turn as well.
+                    // Attempts queued ahead of this one may have failed; then this one is throttled too.
                     if (hasTurn || !counted.isSlow(attempt)) {
                         return check.get();
                     }
@@ -71,7 +69,7 @@ final class PasswordHashLimiter {
         }
     }
 
-    /** Waits for a turn; tells whether one was needed. */
+    /** Waits for a turn; returns whether one was needed. */
     boolean await(LoginThrottle counted, Attempt attempt) {
         Duration wait = counted.await(attempt);
         if (!wait.isPositive()) {

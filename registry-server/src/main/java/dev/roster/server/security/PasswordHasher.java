@@ -11,17 +11,17 @@ import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns passwords into hashes and compares them in constant time. Both take about a tenth of a second of processor time for passwords
- * that people have chosen, by design: whoever steals the hashes pays it for every guess. May be used by any thread.
+ * Hashes passwords and compares them in constant time. For user-chosen passwords both deliberately take about 0.1 s of
+ * CPU time, which an attacker with stolen hashes pays per guess. Thread-safe.
  */
 public final class PasswordHasher {
 
-    /** Repetitions for new hashes: the figure that OWASP recommends for PBKDF2 with HMAC-SHA-512 since 2023. */
+    /** Iterations for new hashes, as OWASP has recommended for PBKDF2 with HMAC-SHA-512 since 2023. */
     public static final int ITERATIONS = 210_000;
 
     /**
-     * Repetitions for passwords that are random. They slow down guesses, and nobody guesses 140 random bits at any speed: as little as
-     * NIST SP 800-132 has for any password will do.
+     * Iterations for generated passwords. 140 random bits cannot be guessed at any speed, so the minimum of NIST SP
+     * 800-132 is enough.
      */
     static final int RANDOM_ITERATIONS = 1_000;
 
@@ -41,9 +41,9 @@ public final class PasswordHasher {
     private final LongAdder computations = new LongAdder();
 
     /**
-     * Makes a hasher.
+     * Creates a hasher.
      *
-     * @param iterations repetitions for new hashes, {@link #ITERATIONS} unless a test is in a hurry
+     * @param iterations iterations for new hashes; {@link #ITERATIONS} except in tests
      */
     public PasswordHasher(SecureRandom random, int iterations) {
         this.random = random;
@@ -64,7 +64,7 @@ public final class PasswordHasher {
         return hash(password, iterations);
     }
 
-    /** Hashes a new password that {@link PasswordFile} has just made up: in no time, which a first start would wait for. */
+    /** Hashes a password that {@link PasswordFile} just generated, cheaply, so that the first start is not delayed. */
     PasswordHash hashRandom(String password) {
         return hash(password, Math.min(iterations, RANDOM_ITERATIONS));
     }
@@ -81,8 +81,8 @@ public final class PasswordHasher {
     }
 
     /**
-     * Tells whether a password is the right one. Any wrong one takes as much work as a new hash does, also where there is none to compare
-     * it with, so that the time taken does not tell whether a user exists, or has a random password.
+     * Checks a password. Every failure costs as much as a new hash, even without an expected hash, so that timing does
+     * not reveal whether a user exists or has a generated password.
      */
     boolean matches(String password, @Nullable PasswordHash expected) {
         PasswordHash hash = expected == null ? nobody : expected;
@@ -93,7 +93,7 @@ public final class PasswordHasher {
         return right;
     }
 
-    /** Tells whether a hash is that of a password, to those who may know how long it takes. */
+    /** Checks a password without padding the time; use it only where timing is no secret. */
     boolean isHashOf(String password, PasswordHash hash) {
         computations.increment();
         return MessageDigest.isEqual(compute(password, hash.salt().toBytes(), hash.iterations()),

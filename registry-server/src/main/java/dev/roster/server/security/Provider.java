@@ -4,20 +4,20 @@ import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import java.util.Optional;
 
-/** Somebody else who knows people or programs, and can tell what they show. May be used by any thread. */
+/** An external identity provider that validates the credentials of people or workloads. Thread-safe. */
 public interface Provider {
 
-    /** Says who it is, in a few words that callers may read. */
+    /** Returns a short description that may be shown to callers. */
     String describe();
 
     /**
-     * Returns whom the credentials stand for; empty if they are not from this provider.
+     * Returns the identity for the credentials; empty if they are not from this provider.
      *
-     * @throws UnauthenticatedException if they are, and not valid
-     * @throws ProviderAwayException if they may be valid, and the provider cannot be asked now
+     * @throws UnauthenticatedException if they are from this provider but invalid
+     * @throws ProviderAwayException if they may be valid but the provider is unreachable
      */
     Optional<ExternalIdentity> identify(Credentials credentials);
 
-    /** Returns whom the credentials stand for, if this member can tell at once. Empty says nothing about them. */
+    /** Returns the identity if this member can decide without blocking. Empty does not mean invalid. */
     Optional<ExternalIdentity> known(Credentials credentials);
 }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Lets in whom a provider vouches for, besides users, tokens and applications of Roster. What Roster has issued itself is never shown to a
- * provider, so these get in whatever becomes of the others.
+ * Authenticates external identities in addition to Roster's users, tokens and applications. Roster's own credentials
+ * are never sent to a provider, so they keep working during a provider outage.
  */
 public final class ProviderAuthenticator implements Authenticator {
     private final Authenticator own;
@@ -22,10 +22,10 @@ public final class ProviderAuthenticator implements Authenticator {
     private final BooleanSupplier hasUsers;
 
     /**
-     * Makes it.
+     * Creates the authenticator.
      *
-     * @param own knows whom Roster knows itself
-     * @param hasUsers false until what was there before this start is in the store
+     * @param own authenticates Roster's own credentials
+     * @param hasUsers false until the store has the data from before this start
      */
     public ProviderAuthenticator(Authenticator own, List<Provider> providers, Store store, CallerResolver callers,
             BooleanSupplier hasUsers) {
@@ -81,7 +81,7 @@ public final class ProviderAuthenticator implements Authenticator {
         };
     }
 
-    /** An application may have been made on another member a moment ago. */
+    /** Retries with a linearizable view, because the application may have just been created on another member. */
     private Caller admit(ExternalIdentity voucher, Caller.Means means, String address) {
         if (!hasUsers.getAsBoolean()) {
             throw UndecidedException.withoutLeader();

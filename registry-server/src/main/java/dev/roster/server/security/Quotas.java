@@ -6,28 +6,27 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 
-/** The quotas of namespaces, which admins of everything set. May be used by any thread; {@link #set} waits for the store. */
+/** Namespace quotas, which global admins set. Thread-safe; {@link #set} blocks on the store. */
 public final class Quotas {
     private final Store store;
 
-    /** Makes it. */
     public Quotas(Store store) {
         this.store = store;
     }
 
-    /** Returns the quota of a namespace as this member knows it. */
+    /** Returns the quota of a namespace from the local replica. */
     public NamespaceQuota of(NamespaceName namespace) {
         return NamespaceQuota.of(store.view(), namespace);
     }
 
-    /** Returns the quota of a namespace to somebody who may see it. */
+    /** Returns the quota of a namespace, after an access check. */
     public NamespaceQuota get(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, null);
         return of(namespace);
     }
 
     /**
-     * Sets the quota of a namespace. What there is beyond it stays.
+     * Sets the quota of a namespace. Existing data beyond it is kept.
      *
      * @return store revision of the change
      */

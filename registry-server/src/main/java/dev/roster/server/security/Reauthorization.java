@@ -6,36 +6,36 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Tells whether somebody who was let in may still be there. Whoever serves a caller for longer than a moment follows the
- * {@linkplain #ranges keys} on which that depends together with what the caller follows, so that nothing has to be asked again
- * and again, and looks {@linkplain #present anew} when one of them changes. May be used by any thread.
+ * Re-checks the access of long-running calls. Instead of polling, a stream watches the {@linkplain #ranges keys} on
+ * which its caller's access depends, together with its data, and {@linkplain #present re-checks} when one changes.
+ * Thread-safe.
  */
 public interface Reauthorization {
 
-    /** Returns the keys of the store on which it depends, empty if it depends on none. */
+    /** Returns the store keys on which the caller's access depends, possibly none. */
     List<KeyRange> ranges(Caller caller);
 
-    /** Returns a time, or what is left until the token of the caller expires if that is less; never less than zero. */
+    /** Caps a duration at the remaining lifetime of the caller's token; never negative. */
     Duration bound(Caller caller, Duration time);
 
     /**
-     * Returns the caller with the role and the rights that it has now.
+     * Returns the caller with its current role and rights.
      *
-     * @throws UnauthenticatedException if it would not be let in any more: the token was revoked or has expired, the user was
-     *     deleted, or the password that was shown has been changed
+     * @throws UnauthenticatedException if the token was revoked or has expired, the user was deleted, or the password
+     *     was changed
      */
     Caller present(Caller caller);
 
     /**
-     * Returns somebody for whom something is done later than they have said so.
+     * Returns the caller for a deferred action.
      *
      * @param name of the user or application
-     * @param address what to say in place of an address
-     * @return with the rights that they have now, which are none if they are not there any more
+     * @param address a label to use in place of an address
+     * @return the caller with its current rights; none if it no longer exists
      */
     Caller named(String name, String address);
 
-    /** Tells whether a caller may still do all that it might when it was let in. */
+    /** Returns whether a caller still has all the rights that it had when it authenticated. */
     default boolean holds(Caller caller) {
         try {
             return present(caller).mayDoAllOf(caller);
@@ -45,9 +45,9 @@ public interface Reauthorization {
     }
 
     /**
-     * Refuses a caller that may do less than when it was let in.
+     * Requires that a caller has lost no rights since it authenticated.
      *
-     * @throws UnauthenticatedException as {@link #present} does, and if the caller has lost a right: it may ask again
+     * @throws UnauthenticatedException as {@link #present} does, and if the caller has lost a right; it may retry
      */
     default void check(Caller caller) {
         if (!present(caller).mayDoAllOf(caller)) {
@@ -55,7 +55,7 @@ public interface Reauthorization {
         }
     }
 
-    /** Returns that of everybody when security is switched off: nothing ends it. */
+    /** Returns the implementation for disabled security, where access never ends. */
     static Reauthorization open() {
         return new Reauthorization() {
             @Override

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody may do where.
+ * A caller's permissions.
  *
- * @param everywhere the role in all namespaces, and in what belongs to none; {@link Role#NONE} for those who have grants alone
- * @param granted what else was granted, by namespace
- * @param limit what a token may do at most, null for those who have shown something else
- * @param groups which group brings a role or grant that the caller has by no other way, by its {@linkplain #reason text}
+ * @param everywhere the global role; {@link Role#NONE} for a caller with only grants
+ * @param granted additional grants by namespace
+ * @param limit the upper bound set by a token, null for other credentials
+ * @param groups for each role or grant held only through a group, that group, keyed by {@linkplain #reason text}
  */
 public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted, @Nullable Rights limit,
         Map<String, UserName> groups) {
@@ -38,12 +38,12 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         groups = Map.copyOf(groups);
     }
 
-    /** Returns those of a role everywhere. */
+    /** Returns the rights of a global role. */
     public static Rights of(Role everywhere) {
         return Objects.requireNonNull(BY_ROLE.get(everywhere));
     }
 
-    /** Returns those of a role everywhere, and of grants. */
+    /** Returns the rights of a global role plus grants. */
     public static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted) {
         if (granted.isEmpty()) {
             return of(everywhere);
@@ -53,12 +53,12 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return new Rights(everywhere, sets, null, Map.of());
     }
 
-    /** Returns the same, which groups have a part in. */
+    /** Returns a copy that attributes rights to groups. */
     Rights by(Map<String, UserName> groups) {
         return groups.isEmpty() ? this : new Rights(everywhere, granted, limit, groups);
     }
 
-    /** Returns how the audit log names a role everywhere. */
+    /** Returns how the audit log names a global role. */
     static String reason(Role everywhere) {
         return everywhere.label() + " everywhere";
     }
@@ -69,8 +69,8 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /**
-     * Tells by which role or grant something is allowed at a place, and which group has it if the caller itself has not; empty if it is
-     * not allowed.
+     * Returns the role or grant that allows access to a scope, with the group that it comes from, if any; empty if
+     * access is denied.
      */
     Optional<String> reason(Role needed, AccessScope place) {
         Optional<String> reason = everywhere.includes(needed)
@@ -82,7 +82,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return reason.map(this::withGroup);
     }
 
-    /** Tells by which roles or grants something is allowed to things of a kind; several may have a part in it. */
+    /** Returns the roles or grants that allow access to resources of a kind. */
     List<String> reasonsSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
         GrantSet grants = granted.get(namespace);
         if (everywhere.includes(needed) || grants == null) {
@@ -94,7 +94,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
                 .map(grant -> withGroup(reason(grant, namespace))).toList();
     }
 
-    /** Tells by which role or grants something is allowed to a range of keys. */
+    /** Returns the role or grants that allow access to a key range. */
     List<String> reasonsForKeys(Role needed, NamespaceName namespace, KeyRange range) {
         GrantSet grants = granted.get(namespace);
         return everywhere.includes(needed) || grants == null
@@ -107,7 +107,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return group == null ? reason : reason + " by " + Grantee.ofGroup(group);
     }
 
-    /** Returns the part of these that a token has which may do so much at most. */
+    /** Returns the intersection of these rights and a token's limit. */
     Rights within(Rights most) {
         if (granted.isEmpty() && most.granted.isEmpty() && limit == null && most.limit == null) {
             return most.everywhere.includes(everywhere) ? this : most;
@@ -115,7 +115,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return new Rights(everywhere, granted, limit == null ? most : limit.within(most), groups);
     }
 
-    /** Tells whether something is allowed at a place. */
+    /** Returns whether a role is held in a scope. */
     public boolean allow(Role needed, AccessScope place) {
         if (limit != null && !limit.allow(needed, place)) {
             return false;
@@ -128,7 +128,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /**
-     * Tells whether something is allowed at some place at least. It opens doors behind which each thing is looked at for itself.
+     * Returns whether a role is held on at least one resource. Each resource must still be checked.
      *
      * @param kind null for any
      */
@@ -140,13 +140,13 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return everywhere.includes(needed) || (grants != null && grants.onAny(kind).includes(needed));
     }
 
-    /** Tells whether something is allowed to every key of a range. */
+    /** Returns whether a role is held on every key of a range. */
     boolean allowKeys(Role needed, NamespaceName namespace, KeyRange range) {
         return (limit == null || limit.allowKeys(needed, namespace, range))
                 && (everywhere.includes(needed) || grantedKeys(needed, namespace).covers(range));
     }
 
-    /** Returns the parts of a range to which something is allowed, in order. */
+    /** Returns the parts of a range on which a role is held, in order. */
     List<KeyRange> allowedKeys(Role needed, NamespaceName namespace, KeyRange range) {
         List<KeyRange> most = limit == null ? List.of(range) : limit.allowedKeys(needed, namespace, range);
         return everywhere.includes(needed)
@@ -159,7 +159,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return grants == null ? GrantedKeyRanges.NONE : grants.keys(needed);
     }
 
-    /** Returns the highest role that they have anywhere, for people to see; nothing is decided by it. */
+    /** Returns the highest role held anywhere. It does not imply access to any particular scope. */
     public Role highest() {
         Role highest = everywhere;
         for (GrantSet grants : granted.values()) {
@@ -170,18 +170,20 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return highest.includes(most) ? most : highest;
     }
 
-    /** Returns the role that they have in all namespaces, and in what belongs to none. */
+    /** Returns the effective global role. */
     public Role inAllNamespaces() {
         Role most = limit == null ? everywhere : limit.inAllNamespaces();
         return everywhere.includes(most) ? most : everywhere;
     }
 
-    /** Tells whether they allow all that others do. It may say no where that is so only by several grants together. */
+    /** Returns whether these rights include the others. May return false if only several grants together do. */
     boolean include(Rights others) {
         return includeWithoutLimit(others) && (limit == null || limit.include(others));
     }
 
-    /** What others may do is what both their own rights and their limit allow, so it is enough to include one of these. */
+    /**
+     * The others' effective rights are the intersection of their rights and their limit, so including either is enough.
+     */
     private boolean includeWithoutLimit(Rights others) {
         boolean all = everywhere.includes(others.everywhere)
                 && others.granted.entrySet().stream().allMatch(entry -> covers(entry.getKey(), entry.getValue()));

@@ -16,20 +16,20 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Puts together what callers may do: their role, the roles of their groups, and the grants of both. It is done with every request, so
- * what came of it is kept until any grant changes. May be used by any thread.
+ * Combines a caller's role and grants with those of its groups. Runs on every request, so results are cached until any
+ * grant changes. Thread-safe.
  */
 final class RightsResolver {
 
-    /** Most callers whose rights are kept; a few kilobytes each. */
+    /** Cache size; an entry takes a few kilobytes. */
     private static final int MAX_KEPT = 10_000;
 
-    /** Most namespaces in which one holder has grants. */
+    /** Maximum number of namespaces whose grants are read for one grantee. */
     static final int MAX_NAMESPACES = 1_000;
 
     private final Map<Question, Known> known = new ConcurrentHashMap<>();
 
-    /** Who asks: a holder, or groups of people whom only a provider knows. */
+    /** The cache key: a grantee, or the groups of an external user. */
     private record Question(Object who, Role everywhere) {}
 
     private record Known(Revision changed, Rights rights) {}
@@ -43,7 +43,7 @@ final class RightsResolver {
         });
     }
 
-    /** Returns what somebody may do who is in groups, as far as there are such, and nothing else. */
+    /** Returns the rights that come from these groups alone, ignoring groups that do not exist. */
     Rights of(ReadView view, SortedSet<UserName> groups) {
         return find(view, new Question(groups, Role.NONE),
                 () -> withGroups(view,
@@ -86,7 +86,7 @@ final class RightsResolver {
         if (present == null || !present.changed.equals(changed.get())) {
             present = new Known(changed.get(), rights.get());
             if (known.size() >= MAX_KEPT) {
-                // So many seldom call within the time between two changes; whoever calls again is looked up again.
+                // This many callers between two changes are rare; the cache simply refills.
                 known.clear();
             }
             known.put(question, present);
@@ -94,7 +94,7 @@ final class RightsResolver {
         return present.rights;
     }
 
-    /** Adds what a holder was granted, and tells what of it was not there yet. */
+    /** Adds a grantee's grants, and reports those that are new. */
     private static void add(ReadView view, Grantee holder, Map<NamespaceName, List<Grant>> granted,
             BiConsumer<NamespaceName, Grant> news) {
         for (KeyValue entry : view.read(holder.grants(), MAX_NAMESPACES).keys()) {

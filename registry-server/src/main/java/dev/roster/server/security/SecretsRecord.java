@@ -6,9 +6,9 @@ import dev.roster.server.store.ValueWriter;
 import java.util.TreeSet;
 
 /**
- * The right to read secrets at the end of records of users and tokens. A record has the lowest version that can say what is to be
- * said, as members wrote it that knew no more: 1 for none, 2 for all namespaces, 3 for some. Version 4 came with
- * {@link dev.roster.server.store.DataVersion#GRANTS}: it says all that 3 does, and then what else there is to say.
+ * Encodes the right to read secrets at the end of user and token records. A record uses the lowest sufficient version,
+ * so that older members can read it: 1 for no right, 2 for all namespaces, 3 for some. Version 4 came with
+ * {@link dev.roster.server.store.DataVersion#GRANTS} and appends further fields to version 3.
  */
 final class SecretsRecord {
     static final int VERSION = 4;
@@ -20,9 +20,9 @@ final class SecretsRecord {
     private SecretsRecord() {}
 
     /**
-     * Returns the version of a record that ends with a right.
+     * Returns the record version needed for a right.
      *
-     * @param isPlain whether there is nothing else to say
+     * @param isPlain whether the record needs nothing from version 4
      */
     static int version(SecretsRight right, boolean isPlain) {
         return !isPlain

@@ -9,24 +9,24 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Of which namespaces somebody may read the secrets of configuration: of all, or of those that are named. It is a right of its own,
- * which no role has.
+ * The right to read configuration secrets, in all namespaces or in named ones. No role includes it.
  *
- * @param everywhere of all namespaces, those that are yet to come too
- * @param namespaces of these, at most {@value #MAX_NAMESPACES}; empty if it is of all
+ * @param everywhere all namespaces, including future ones
+ * @param namespaces at most {@value #MAX_NAMESPACES}; empty if {@code everywhere} is set
  */
 public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespaces) {
 
-    /** Most namespaces that are named: a user or token with more is one for all of them. */
+    /** Maximum number of named namespaces; for more, use the right for all. */
     public static final int MAX_NAMESPACES = 100;
 
-    /** Of no namespace. */
     public static final SecretsRight NONE = new SecretsRight(false, Collections.emptySortedSet());
 
-    /** Of all namespaces. */
     public static final SecretsRight EVERYWHERE = new SecretsRight(true, Collections.emptySortedSet());
 
-    /** Refuses both together, and too many, with {@link InvalidArgumentException}, field {@code secretNamespaces}. */
+    /**
+     * Rejects both forms together, or too many names, with {@link InvalidArgumentException}, field
+     * {@code secretNamespaces}.
+     */
     public SecretsRight {
         if (everywhere && !namespaces.isEmpty()) {
             throw new InvalidArgumentException("secretNamespaces", text(namespaces),
@@ -39,27 +39,24 @@ public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespac
         namespaces = Collections.unmodifiableSortedSet(new TreeSet<>(namespaces));
     }
 
-    /** Returns the right of some namespaces. */
     public static SecretsRight of(Set<NamespaceName> namespaces) {
         return new SecretsRight(false, new TreeSet<>(namespaces));
     }
 
-    /** Tells whether it is of no namespace. */
     public boolean isNone() {
         return !everywhere && namespaces.isEmpty();
     }
 
-    /** Tells whether it is of a namespace. */
     public boolean includes(NamespaceName namespace) {
         return everywhere || namespaces.contains(namespace);
     }
 
-    /** Tells whether it is of every namespace that another one is of. */
+    /** Returns whether it covers every namespace that another right covers. */
     public boolean includes(SecretsRight other) {
         return everywhere || (!other.everywhere && namespaces.containsAll(other.namespaces));
     }
 
-    /** Returns the right of those namespaces that both are of. */
+    /** Returns the intersection. */
     SecretsRight within(SecretsRight other) {
         if (everywhere || other.everywhere) {
             return everywhere ? other : this;
@@ -69,7 +66,6 @@ public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespac
         return of(both);
     }
 
-    /** Returns what it says, for people. */
     @Override
     public String toString() {
         return everywhere ? "of all namespaces" : namespaces.isEmpty() ? "none" : "of " + text(namespaces);

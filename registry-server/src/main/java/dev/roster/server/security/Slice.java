@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Part of a list, as of one revision of the store.
+ * A page of a list at one store revision.
  *
- * @param revision the revision that is shown
+ * @param revision the revision of this view
  * @param items in the order of the list
- * @param last the position of the last item, after which the next part begins; null when this is the end
+ * @param last the position of the last item, after which the next page starts; null on the last page
  * @param <T> what is listed
  */
 public record Slice<T>(long revision, List<T> items, @Nullable String last) {
@@ -17,10 +17,10 @@ public record Slice<T>(long revision, List<T> items, @Nullable String last) {
     }
 
     /**
-     * Where a part of a list begins.
+     * The start of a page.
      *
-     * @param revision the revision that the part before showed
-     * @param after {@link Slice#last} of the part before
+     * @param revision the revision of the previous page
+     * @param after {@link Slice#last} of the previous page
      */
     public record Position(long revision, String after) {}
 }

@@ -17,13 +17,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks callers up among {@link Users} and {@link Tokens} in this member's replica. What it does not find there it looks
- * for once more in a linearizable view, since it may have been made on another member a moment ago. Without a leader, or before there
- * is any user, the replica must do: it lets in whom it knows, and {@linkplain UndecidedException says nothing} about others.
+ * Authenticates against the {@link Users} and {@link Tokens} in the local replica. A miss is retried with a
+ * linearizable view, since the entry may have just been created on another member. Without a leader, or before any user
+ * exists, known callers are accepted and all others are {@linkplain UndecidedException undecided}.
  *
- * <p>Passwords cost much to check, so only {@code permits} are checked at once, and of one address fewer; right ones are remembered,
- * and wrong ones {@linkplain LoginThrottle slow down} who tries more of them. Whoever has the right password gets in, at once or after
- * a moment.
+ * <p>Password checks are expensive, so only {@code permits} run at once, and fewer per address. Correct passwords are
+ * cached; wrong ones are {@linkplain LoginThrottle rate limited}. The correct password always works, possibly after a
+ * delay.
  */
 public final class StoreAuthenticator implements Authenticator {
 
@@ -33,17 +33,20 @@ public final class StoreAuthenticator implements Authenticator {
     private final AuditLog audit;
     private final VerifiedPasswords<Revision> verified;
     private final LoginThrottle pace;
-    /** Of attempts that could not be decided: they slow down who guesses then, and nobody afterwards. */
+    /**
+     * Throttles undecided attempts separately, so that they slow guessing during an outage but delay no login
+     * afterwards.
+     */
     private final LoginThrottle undecided;
     private final PasswordHashLimiter turns;
     private final BooleanSupplier hasUsers;
 
     /**
-     * Makes an authenticator.
+     * Creates an authenticator.
      *
-     * @param pause lets a thread wait
-     * @param permits how many passwords are checked at once, 1 or more
-     * @param hasUsers false until what was there before this start, or the first admin, is in the store
+     * @param pause sleeps the calling thread
+     * @param permits the number of concurrent password checks, 1 or more
+     * @param hasUsers false until the store has the data from before this start, or the first admin
      */
     public StoreAuthenticator(Store store, CallerResolver callers, PasswordHasher hasher, AuditLog audit,
             SecureRandom random,
@@ -59,11 +62,10 @@ public final class StoreAuthenticator implements Authenticator {
         this.turns = new PasswordHashLimiter(permits, pause);
     }
 
-    /** Lets a thread wait. */
+    /** Sleeps the calling thread. */
     @FunctionalInterface
     public interface Pause {
 
-        /** Returns when the time is over. */
         void pause(Duration time) throws InterruptedException;
     }
 
@@ -122,7 +124,7 @@ public final class StoreAuthenticator implements Authenticator {
         }
         Attempt attempt = Attempt.of(credentials, address);
         boolean hadTurn = turns.await(pace, attempt);
-        // Before it takes a place of others, since it may take long.
+        // Catch up before taking a permit, since it may take long.
         if (catchUp()) {
             return inTurn(credentials, attempt, address, pace, hadTurn);
         }
@@ -133,7 +135,7 @@ public final class StoreAuthenticator implements Authenticator {
         }
     }
 
-    /** A program that begins with many requests has its password checked once. */
+    /** Re-checks the cache, so that a burst of requests with one password is hashed once. */
     private Caller inTurn(Credentials.Password credentials, Attempt attempt, String address, LoginThrottle counted,
             boolean hadTurn) {
         return turns.take(counted, attempt, hadTurn, () -> knownByPassword(credentials, address),
@@ -162,7 +164,7 @@ public final class StoreAuthenticator implements Authenticator {
         return possible ? StoredUser.find(view, new UserName(credentials.user())).orElse(null) : null;
     }
 
-    /** Brings this replica up to date; tells whether whom it does not know then is unknown. */
+    /** Brings the replica up to date; returns whether a missing user or token is then certain not to exist. */
     private boolean catchUp() {
         try {
             Outcome.await(store.linearizableView());

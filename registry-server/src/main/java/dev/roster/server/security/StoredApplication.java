@@ -15,7 +15,7 @@ import java.util.Optional;
  * An application as the store holds it.
  *
  * @param application the application
- * @param created revision at which one of this name last came into being
+ * @param created revision at which an application of this name was last created
  * @param modified revision of the last change
  */
 record StoredApplication(Application application, Revision created, Revision modified) {

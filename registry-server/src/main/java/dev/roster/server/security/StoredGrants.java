@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a holder was granted in a namespace, as the store holds it. The keys of one holder follow one another, so that all that a caller
- * may do is one short read.
+ * A grantee's stored grants in a namespace. The keys of one grantee are adjacent, so all its grants take one short
+ * read.
  *
- * @param holder who has it
- * @param namespace where
- * @param grants what
- * @param by who gave it
- * @param at when, by the clock of the member that took the request
+ * @param holder the grantee
+ * @param namespace the namespace
+ * @param grants the grants
+ * @param by who last changed them
+ * @param at when, by the receiving member's clock
  * @param revision of the last change
  */
 record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
@@ -33,7 +33,7 @@ record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants,
     static final KeyRange ALL = KeyRange.prefix(PREFIX);
     private static final int VERSION = 1;
 
-    /** Written with every change of grants, groups and applications: whoever knows rights knows by it whether they are still so. */
+    /** Written with every change of grants, groups and applications; its revision invalidates cached rights. */
     private static final Key CHANGED = Key.of("security/granted");
 
     static Key key(Grantee holder, NamespaceName namespace) {
@@ -56,12 +56,12 @@ record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants,
                 .texts(grants.stream().map(Grant::toString).toList()).text(by).instant(at).toValue()).withoutPrevious();
     }
 
-    /** Returns what says that rights have changed. */
+    /** Returns the operation that signals a change of rights. */
     static Operation change() {
         return new PutKey(CHANGED, Value.of("")).withoutPrevious();
     }
 
-    /** Returns when rights were changed last, empty if nobody was ever granted anything. */
+    /** Returns the revision of the last change of rights, empty if there never was one. */
     static Optional<Revision> changed(ReadView view) {
         return view.find(CHANGED).map(KeyValue::modified);
     }

@@ -16,8 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A group as the store holds it. That somebody is a member is said a second time, under the name of the user, where it is looked for with
- * every request.
+ * A stored group. Membership is also indexed under the user's name, because every request looks it up.
  *
  * @param group the group
  * @param modified revision of the last change
@@ -54,17 +53,17 @@ record StoredGroup(Group group, Revision modified) {
                 .withoutPrevious();
     }
 
-    /** Returns what says of a user that they are a member. */
+    /** Returns the operation that adds a membership to the index. */
     static Operation join(UserName user, UserName group) {
         return new PutKey(Key.of(MEMBERS + user + '/' + group), new ValueWriter(VERSION).toValue()).withoutPrevious();
     }
 
-    /** Returns what says of a user that they are none any more. */
+    /** Returns the operation that removes a membership from the index. */
     static Operation leave(UserName user, UserName group) {
         return new DeleteKeys(Key.of(MEMBERS + user + '/' + group)).withoutPrevious();
     }
 
-    /** Returns the groups of a user that are there. */
+    /** Returns the existing groups of a user. */
     static List<Group> of(ReadView view, UserName user) {
         KeyRange range = KeyRange.prefix(MEMBERS + user + '/');
         return view.read(range, Groups.MAX_OF_A_USER).keys().stream()

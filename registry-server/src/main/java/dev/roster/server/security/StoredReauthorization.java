@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Looks at users and tokens in this member's replica. */
+/** Re-checks callers against the users and tokens in the local replica. */
 public final class StoredReauthorization implements Reauthorization {
     private final Store store;
     private final CallerResolver callers;
     private final InstantSource clock;
 
-    /** Makes it. */
     public StoredReauthorization(Store store, CallerResolver callers, InstantSource clock) {
         this.store = store;
         this.callers = callers;
@@ -69,7 +68,7 @@ public final class StoredReauthorization implements Reauthorization {
         ExternalIdentity voucher = caller.voucher();
         Optional<Caller> present = voucher != null ? present(view, caller, voucher) : switch (caller.means()) {
             case NONE -> Optional.of(caller);
-            // They always have a voucher.
+            // Certificate callers always have an external identity.
             case CERTIFICATE -> Optional.empty();
             case PASSWORD -> StoredUser.find(view, new UserName(caller.name()))
                     .filter(user -> user.modified().value() == caller.userRevision())

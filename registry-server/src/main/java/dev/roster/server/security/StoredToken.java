@@ -64,7 +64,7 @@ record StoredToken(Token token, Key key, Revision created) {
         return new PutKey(key, writer.toValue());
     }
 
-    /** Returns what members have to know to read it. */
+    /** Returns the data version that members need to read the token. */
     static DataVersion dataVersion(Token token) {
         return isPlain(token)
                 ? DataVersion.FIRST

@@ -14,8 +14,8 @@ import java.util.Optional;
  * A user as the store holds it.
  *
  * @param user everything but the password
- * @param password what is kept of the password
- * @param created revision at which a user of this name last came into being
+ * @param password the password hash
+ * @param created revision at which a user of this name was last created
  * @param modified revision of the last change
  */
 record StoredUser(User user, PasswordHash password, Revision created, Revision modified) {
@@ -48,7 +48,7 @@ record StoredUser(User user, PasswordHash password, Revision created, Revision m
         return new PutKey(key(user.name()), writer.toValue());
     }
 
-    /** Returns the user as a caller who has shown the password. */
+    /** Returns the user as a caller authenticated by password. */
     Caller caller(Rights rights, String address) {
         return new Caller(user.name().value(), rights, Caller.Means.PASSWORD, address, null, user.secrets(),
                 modified.value());

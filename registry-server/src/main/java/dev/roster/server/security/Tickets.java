@@ -28,15 +28,17 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tickets, for protocols whose clients show a password once and something else from then on. A ticket stands for the password, for a day or
- * until that is changed. It is signed and not stored, so signing in needs neither room nor a leader, however often a script does it. The
- * keys are not in the store, so a backup forges none. Only {@link #over} accepts tickets, which the API does not use.
+ * Session tickets, for protocols whose clients send a password once and a token from then on. A ticket replaces the
+ * password for a day, or until the password changes. It is signed, not stored, so logins need neither storage nor a
+ * leader, however frequent. The signing keys are not in the store, so a backup cannot be used to forge tickets. Only
+ * {@link #over} accepts tickets; the API does not use it.
  *
- * <p>Its form is {@code rsk_} and in base64url: the id of the key, the claims, and the HMAC-SHA-256 of both. May be used by any thread.
+ * <p>The format is {@code rsk_} followed by base64url of the key id, the claims, and the HMAC-SHA-256 of both.
+ * Thread-safe.
  */
 public final class Tickets {
 
-    /** How long a ticket opens new calls. Streams go on beyond it, as those do that a password has opened. */
+    /** How long a ticket is valid for new calls. Open streams outlive it, like those opened with a password. */
     public static final Duration LIFETIME = Duration.ofDays(1);
 
     private static final String PREFIX = "rsk_";
@@ -52,10 +54,10 @@ public final class Tickets {
     /** The keys with which members sign. */
     public interface Keyring {
 
-        /** Returns that of this member, which is known for {@link #LIFETIME} at least. */
+        /** Returns this member's key, which stays known for at least {@link #LIFETIME}. */
         SigningKey own();
 
-        /** Returns a key if this member has it at hand. */
+        /** Returns a key if this member has it locally. */
         Optional<SigningKey> known(long id);
 
         /** Returns a key if any member has it; may take seconds. */
@@ -70,7 +72,7 @@ public final class Tickets {
      */
     public record SigningKey(long id, SecretKey secret, Instant end) {
 
-        /** Makes one of random bytes. */
+        /** Creates a key from the given random bytes. */
         public SigningKey(long id, byte[] secret, Instant end) {
             this(id, new SecretKeySpec(secret, ALGORITHM), end);
         }
@@ -92,7 +94,6 @@ public final class Tickets {
         }
     }
 
-    /** Makes it. */
     public Tickets(Store store, CallerResolver callers, Keyring keys, InstantSource clock) {
         this.store = store;
         this.callers = callers;
@@ -101,9 +102,9 @@ public final class Tickets {
     }
 
     /**
-     * Makes a ticket for somebody who has just shown a password. Never waits.
+     * Issues a ticket to a caller that has just authenticated by password. Never blocks.
      *
-     * @throws ForbiddenException if they have shown anything else, whose limits a ticket would not have
+     * @throws ForbiddenException for other credentials, because a ticket would not carry their limits
      * @throws UnauthenticatedException if the user was changed since
      */
     public String issue(Caller caller) {
@@ -118,7 +119,9 @@ public final class Tickets {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(ticket.array());
     }
 
-    /** Returns an authenticator that accepts tickets, and leaves all else to another. Without security that is the other itself. */
+    /**
+     * Returns an authenticator that accepts tickets and delegates the rest; just the delegate if security is disabled.
+     */
     public Authenticator over(Authenticator others) {
         return others instanceof Authenticator.OpenAuthenticator ? others : new TicketAuthenticator(others);
     }
@@ -127,7 +130,7 @@ public final class Tickets {
         ReadView view = store.view();
         Instant end = clock.instant().plus(LIFETIME);
         if (caller.voucher() instanceof Person person) {
-            // A directory may know a thousand groups of somebody, and a header has room for few.
+            // A directory user may have a thousand groups, and a header has room for few.
             List<String> groups = person.groups().stream().filter(group -> StoredGroup.find(view, group).isPresent())
                     .map(UserName::value).toList();
             return new ValueWriter(VERSION).instant(person.end().isBefore(end) ? person.end() : end).text(person.name())
@@ -157,7 +160,7 @@ public final class Tickets {
                 .map(user -> callers.callerOf(view, user, address));
     }
 
-    /** Half of the salt: it changes with the password, also by a restored backup, and tells nothing of it. */
+    /** Half of the salt: it changes with the password, even through a restore, and reveals nothing about it. */
     private static long stamp(StoredUser user) {
         return ByteBuffer.wrap(user.password().salt().toBytes()).getLong();
     }

@@ -9,30 +9,30 @@ import java.util.TreeMap;
 /**
  * A token, without its secret.
  *
- * @param id names it
- * @param user name of who made it: a user, or somebody whom a provider vouched for
- * @param role what it may do, unless the user may do less by now
+ * @param id its public id
+ * @param user the user or external user who issued it
+ * @param role its role, capped by the user's current rights
  * @param description what it is for
- * @param createdAt when it was made
- * @param expiresAt when it ends
- * @param secrets of which namespaces it may read the secrets of configuration, as far as its user could still give that right
- * @param scope what it is for
+ * @param createdAt when it was issued
+ * @param expiresAt when it expires
+ * @param secrets the namespaces whose secrets it may read, capped by what its user could still grant
+ * @param scope its owner and restrictions
  */
 public record Token(TokenId id, String user, Role role, String description, Instant createdAt, Instant expiresAt,
         SecretsRight secrets, TokenScope scope) {
 
-    /** Makes one that may do what its user may. */
+    /** Creates a token with the default user scope. */
     public Token(TokenId id, String user, Role role, String description, Instant createdAt, Instant expiresAt,
             SecretsRight secrets) {
         this(id, user, role, description, createdAt, expiresAt, secrets, TokenScope.USER);
     }
 
-    /** Tells whether it may do more than it was used for. An application's token may do what the application may. */
+    /** Returns whether it has more rights than it has used. Always false for an application's token. */
     public boolean mayMoreThan(TokenUses.Use use) {
         return scope.application() == null && !narrowedTo(use).equals(this);
     }
 
-    /** Returns the same token without what it was not used for. */
+    /** Returns a copy without the unused rights. */
     Token narrowedTo(TokenUses.Use use) {
         Role least = role.includes(use.role()) ? use.role() : role;
         SortedMap<NamespaceName, List<Grant>> grants = new TreeMap<>(scope.grants());
@@ -52,7 +52,7 @@ public record Token(TokenId id, String user, Role role, String description, Inst
         return application == null ? user : application.toString();
     }
 
-    /** Tells whether it is for a user, and ends with them. */
+    /** Returns whether it belongs to this user, and so is deleted with the user. */
     boolean isOf(UserName name) {
         return scope.application() == null && user.equals(name.value());
     }

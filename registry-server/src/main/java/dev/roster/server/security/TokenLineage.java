@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which token was made by which: those that a token has made end with it. Kept in keys of their own, so that the record of a
- * token is as members know it that have no such keys.
+ * Records which token issued which, so that revocation cascades. Kept in separate keys, so that token records stay
+ * readable by older members.
  *
- * @param user of all tokens of a line
+ * @param user the owner of all tokens in the lineage
  */
 record TokenLineage(String user) {
     private static final String PREFIX = "security/issued/";
@@ -25,18 +25,18 @@ record TokenLineage(String user) {
     private static final int READ_AT_ONCE = 500;
 
     /**
-     * A token of a line.
+     * A token in a lineage.
      *
-     * @param maker by which it was made, itself if it is the first
+     * @param maker the issuing token; itself for the root
      */
     record Link(TokenId maker, TokenId id) {}
 
-    /** Returns what notes that a token was made by another. */
+    /** Returns the operation that records that one token issued another. */
     PutKey note(TokenId maker, TokenId made) {
         return new PutKey(key(maker, made), new ValueWriter(VERSION).toValue()).withoutPrevious();
     }
 
-    /** Returns a token, those that it has made, those that these have made, and so on; each after its maker. */
+    /** Returns a token and all its descendants, each after its issuer. */
     List<Link> from(ReadView view, TokenId first) {
         List<Link> line = new ArrayList<>(List.of(new Link(first, first)));
         for (int next = 0; next < line.size(); next++) {
@@ -59,24 +59,24 @@ record TokenLineage(String user) {
         }
     }
 
-    /** Returns the condition that a token has made no other since a view. */
+    /** Returns a guard that a token has issued no other since a view. */
     Compare madeNoneSince(ReadView view, TokenId maker) {
         return new Compare(KeyRange.prefix(prefix(maker)), Compare.Field.MODIFIED, Compare.Relation.LESS,
                 view.revision().value() + 1, null);
     }
 
-    /** Returns what deletes a token that has made no other, and the note of who made it. */
+    /** Returns the operations that delete a leaf token and its link to its issuer. */
     List<Operation> deletions(Link link) {
         return List.of(new DeleteKeys(StoredToken.withId(link.id())).withoutPrevious(),
                 new DeleteKeys(key(link.maker(), link.id())).withoutPrevious());
     }
 
-    /** Returns what forgets which tokens another has made. */
+    /** Returns the operation that deletes the links from a token to those it issued. */
     Operation forget(TokenId maker) {
         return new DeleteKeys(KeyRange.prefix(prefix(maker))).withoutPrevious();
     }
 
-    /** Returns what forgets all lines of the user. */
+    /** Returns the operation that deletes all of the user's links. */
     Operation forgetAll() {
         return new DeleteKeys(KeyRange.prefix(PREFIX + user + '/')).withoutPrevious();
     }

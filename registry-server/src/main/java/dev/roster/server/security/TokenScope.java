@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token is for, when it is not just for its user.
+ * The owner and restrictions of a token, beyond its user.
  *
- * @param application that shows it, null for a user
- * @param grants where it may do something, and what, at most; empty for wherever its user may
- * @param renewableUntil when the last of its successors ends at the latest, null if there is to be none
- * @param first the token that it is a successor of, null if it is the first
- * @param person for whom a directory has vouched when the token was made, null for users and applications
+ * @param application the owning application, null for a user
+ * @param grants the upper bound on its rights; empty for all of its user's
+ * @param renewableUntil the latest expiry of any successor, null if it is not renewable
+ * @param first the original token that it renews, null if it is the original
+ * @param person the directory user at the time of issue, null for users and applications
  */
 public record TokenScope(@Nullable ApplicationName application, SortedMap<NamespaceName, List<Grant>> grants,
         @Nullable Instant renewableUntil, @Nullable TokenId first, @Nullable Person person) {
 
-    /** That of a token which may do what its user may. */
+    /** The scope of an unrestricted user token. */
     public static final TokenScope USER = new TokenScope(null, Collections.emptySortedMap(), null, null,
             null);
 
@@ -28,12 +28,12 @@ public record TokenScope(@Nullable ApplicationName application, SortedMap<Namesp
         grants = Collections.unmodifiableSortedMap(grants);
     }
 
-    /** Returns that of a token which may do less than its user, or than the person that a directory has vouched for. */
+    /** Returns the scope of a token that is restricted by grants or belongs to a directory user. */
     static TokenScope of(SortedMap<NamespaceName, List<Grant>> grants, @Nullable Person person) {
         return grants.isEmpty() && person == null ? USER : new TokenScope(null, grants, null, null, person);
     }
 
-    /** Returns what a token of this scope may do at most. */
+    /** Returns the upper bound on the rights of a token with this scope. */
     Rights limit(Role role) {
         return grants.isEmpty() ? Rights.of(role) : Rights.of(Role.NONE, grants).within(Rights.of(role));
     }

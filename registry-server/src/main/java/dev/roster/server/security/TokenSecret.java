@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The secret of a token: {@code rst_} and 256 random bits in base64url. The prefix lets tools that look for leaked secrets
- * find it. Only its SHA-256 is kept, which is enough: nobody can guess 256 bits, so there is no need for a slow hash.
+ * The secret of a token: {@code rst_} and 256 random bits in base64url. The prefix helps secret scanners find leaks.
+ * Only its SHA-256 is stored; 256 random bits cannot be guessed, so no slow hash is needed.
  *
- * @param text what the caller shows
+ * @param text the text that the caller presents
  */
 record TokenSecret(String text) {
     private static final String PREFIX = "rst_";
@@ -28,7 +28,7 @@ record TokenSecret(String text) {
         return new TokenSecret(PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
     }
 
-    /** Returns what a caller has shown as a secret, empty if it cannot be one. */
+    /** Parses a presented secret, empty if it is malformed. */
     static Optional<TokenSecret> parse(String text) {
         return FORM.matcher(text).matches() ? Optional.of(new TokenSecret(text)) : Optional.empty();
     }

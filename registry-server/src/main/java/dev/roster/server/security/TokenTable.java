@@ -18,30 +18,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The tokens in the store: adds them, finds them, and says what deletes them. Who may do so is decided by others. */
+/** Storage operations on tokens: add, find and delete. Does no access check. */
 final class TokenTable {
 
-    /** Most tokens of one user, so that a program that makes one for every request is noticed. */
+    /** Maximum number of tokens per user, so that a program that issues one per request is noticed. */
     static final int MAX_PER_USER = 1000;
 
     /**
-     * What the console calls the tokens of its sessions, since its first release. They end when the password of the user is
-     * changed, as sessions do elsewhere; others are those of programs.
+     * The description of console session tokens, since the first release. A password change revokes these, but not the
+     * tokens of programs.
      */
     static final String SESSION = "console";
 
     private static final int READ_AT_ONCE = 500;
 
-    /** Expired tokens that the making of a new one clears away: more than one, so that they become fewer. */
+    /** Expired tokens deleted with each new token; more than one, so that the backlog shrinks. */
     private static final int SWEPT_AT_ONCE = 16;
 
     private TokenTable() {}
 
     /**
-     * Stores a new token, in a form that members have agreed on, and clears away some that have expired.
+     * Stores a new token in an agreed data version, and deletes some expired ones.
      *
-     * @param conditions that whom it is for, and who asks, are still there
-     * @param further what else is stored with it
+     * @param conditions guards that the owner and the issuing token still exist
+     * @param further additional operations for the same transaction
      */
     static Tokens.Issued add(Store store, TokenSecret secret, Token token, List<Compare> conditions,
             List<Operation> further) {
@@ -64,7 +64,7 @@ final class TokenTable {
         return deletionsOf(view, limit, token -> token.isOf(user));
     }
 
-    /** Returns operations that delete the tokens of the sessions that a user has in consoles. */
+    /** Returns operations that delete a user's console session tokens. */
     static List<Operation> deletionsOfSessions(ReadView view, UserName user, int limit) {
         return deletionsOf(view, limit, token -> token.isOf(user) && token.description().equals(SESSION));
     }
@@ -85,12 +85,12 @@ final class TokenTable {
         return view.read(StoredToken.withId(id), 1).keys().stream().map(StoredToken::of).findFirst();
     }
 
-    /** An id has 64 bits, of which the key is the beginning: that two are equal is unlikely, but would confuse revocation. */
+    /** An id is the first 64 bits of the hash. A collision is unlikely, but would make revocation ambiguous. */
     private static Compare notYetThere(TokenSecret secret) {
         return new Compare(StoredToken.withId(secret.id()), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null);
     }
 
-    /** Returns deletions of some expired tokens, and refuses when a caller of this name has too many that are not. */
+    /** Returns deletions of some expired tokens; throws if the caller has too many unexpired ones. */
     private static List<Operation> sweep(ReadView view, String caller, Instant now) {
         List<Operation> deletions = new ArrayList<>();
         int[] own = {0};
@@ -112,7 +112,7 @@ final class TokenTable {
         return deletions;
     }
 
-    /** Looks at the tokens of a range, in the order of their ids, until told to stop. */
+    /** Visits the tokens of a range in id order, until the predicate returns false. */
     static void scan(ReadView view, KeyRange all, Predicate<StoredToken> goOn) {
         KeyRange range = all;
         while (true) {

@@ -32,24 +32,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers what tokens are used for: when and from where they were shown last, as what, and in which namespaces. So an admin sees which
- * are not used any more, and which may do more than they need.
+ * Tracks token usage: last time and address, required role, and namespaces. This shows admins which tokens are unused
+ * or over-privileged.
  *
- * <p>Members keep it in memory, and store it when there is something new to say, or once an hour: a heartbeat must not cost a write. What a
- * member has not stored when it is killed is learned again. It is written from the first {@link DataVersion} on: a program that does not
- * know these keys passes over them, and nobody's rights follow from them.
+ * <p>Members keep usage in memory and store it only when something is new, or hourly, because a heartbeat must not cost
+ * a write. Usage lost in a crash is learned again. It needs only the first {@link DataVersion}: older members ignore
+ * these keys, and no rights depend on them.
  *
- * <p>{@link #note} may be called by any thread, {@link #store} by one.
+ * <p>{@link #note} is thread-safe; call {@link #store} from one thread.
  */
 public final class TokenUses {
 
-    /** How exactly the time of the last use is kept in the store. */
+    /** The resolution of the stored last-use time. */
     static final Duration STEP = Duration.ofHours(1);
 
-    /** Most tokens whose use a member remembers; others are remembered when these are forgotten. */
+    /** Maximum number of tokens tracked per member; further ones are tracked when room frees up. */
     static final int MAX_KEPT = 10_000;
 
-    /** Most namespaces that are told apart; a token that is used in more needs its role everywhere. */
+    /** A token used in more namespaces than this counts as used everywhere. */
     static final int MAX_NAMESPACES = 50;
 
     private static final String PREFIX = "security/use/";
@@ -62,19 +62,18 @@ public final class TokenUses {
     private final InstantSource clock;
     private final Map<TokenId, Use> seen = new ConcurrentHashMap<>();
 
-    /** Makes it. */
     public TokenUses(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
     }
 
     /**
-     * What a token was used for, as far as it is known.
+     * The known usage of a token.
      *
-     * @param last when it was shown last
-     * @param address IP address that it was shown from then
+     * @param last when it was last presented
+     * @param address the client IP address at that time
      * @param role the highest role that was needed
-     * @param everywhere whether that was also for something that belongs to no namespace
+     * @param everywhere whether it was also used outside any namespace
      * @param namespaces in which it was used
      */
     public record Use(Instant last, String address, Role role, boolean everywhere,
@@ -83,7 +82,7 @@ public final class TokenUses {
             namespaces = Collections.unmodifiableSortedSet(new TreeSet<>(namespaces));
         }
 
-        /** Returns both uses together. */
+        /** Merges two usage records. */
         Use and(Use other) {
             SortedSet<NamespaceName> all = new TreeSet<>(namespaces);
             all.addAll(other.namespaces);
@@ -93,7 +92,7 @@ public final class TokenUses {
                     everywhere || other.everywhere || tooMany, tooMany ? Collections.emptySortedSet() : all);
         }
 
-        /** Tells whether another one says all that this one does, but for a time that is a little later. */
+        /** Returns whether another record covers this one, ignoring a slightly later time. */
         boolean isSaidBy(Use other) {
             return other.role.includes(role) && (other.everywhere || !everywhere)
                     && (other.everywhere || other.namespaces.containsAll(namespaces))
@@ -102,10 +101,10 @@ public final class TokenUses {
     }
 
     /**
-     * Remembers that a caller has done something.
+     * Records a use of the caller's token.
      *
-     * @param needed the role that it took
-     * @param namespace where, null for what belongs to none
+     * @param needed the required role
+     * @param namespace the namespace, null for a global action
      */
     public void note(Caller caller, Role needed, @Nullable NamespaceName namespace) {
         TokenId token = caller.token();
@@ -125,7 +124,7 @@ public final class TokenUses {
         }
     }
 
-    /** Stores what is new, and forgets tokens that are gone. What the store does not take now is stored later. */
+    /** Stores new usage and drops that of deleted tokens. Failed writes are retried on the next call. */
     public void store() {
         try {
             ReadView view = store.view();

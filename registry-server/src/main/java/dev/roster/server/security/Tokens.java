@@ -32,10 +32,10 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens. One is valid until it expires, is revoked, or its user or application is deleted; one of the same name made later does not
- * bring it back. One that was made by another never may do more than that one, and ends with it at the latest. Since every member looks
- * a token up in its own replica each time, a revocation holds on a member as soon as the member has applied it. May be used by any
- * thread; methods that change something wait for the store.
+ * Issues and revokes tokens. A token is valid until it expires, is revoked, or its user or application is deleted;
+ * recreating the name does not revive it. A token issued by another has no more rights and no longer life than its
+ * issuer. Each member looks tokens up in its replica on every request, so a revocation takes effect as soon as the
+ * member applies it. Thread-safe; writes block on the store.
  */
 public final class Tokens {
 
@@ -45,19 +45,18 @@ public final class Tokens {
     /** Shortest time to live. */
     static final Duration MIN_TTL = Duration.ofMinutes(1);
 
-    /** Time to live of a token for which none is asked: a working day. */
+    /** The default TTL: a working day. */
     static final Duration DEFAULT_TTL = Duration.ofHours(12);
 
     private static final int MAX_DESCRIPTION_CHARACTERS = 200;
 
-    /** Tokens of a line that one transaction ends: each takes two operations and a condition. */
+    /** Tokens revoked per transaction; each takes two operations and a compare. */
     private static final int ENDED_AT_ONCE = 400;
 
     private final Store store;
     private final SecureRandom random;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Tokens(Store store, SecureRandom random, InstantSource clock) {
         this.store = store;
         this.random = random;
@@ -65,9 +64,9 @@ public final class Tokens {
     }
 
     /**
-     * A new token with its secret, which is nowhere else.
+     * A new token with its secret, which is not stored anywhere.
      *
-     * @param secret what its holder shows
+     * @param secret what the holder presents
      * @param token everything else
      * @param revision store revision of the change
      */
@@ -79,7 +78,7 @@ public final class Tokens {
     }
 
     /**
-     * Makes a token of the caller.
+     * Issues a token for the caller.
      *
      * @param description what it is for, 1 to 200 characters without control characters
      * @param role at most the caller's; null means the caller's
@@ -90,9 +89,9 @@ public final class Tokens {
     }
 
     /**
-     * Makes a token of the caller that may read secrets.
+     * Issues a token for the caller that may read secrets.
      *
-     * @param secrets of which namespaces; the caller must have that right, or be an admin who has shown the password
+     * @param secrets the namespaces; the caller must have that right, or be an admin authenticated by password
      */
     public Issued issue(Caller caller, @Nullable String description, @Nullable Role role, @Nullable Duration ttl,
             SecretsRight secrets) {
@@ -100,9 +99,9 @@ public final class Tokens {
     }
 
     /**
-     * Makes a token of the caller that may do something in some places only.
+     * Issues a token for the caller that is restricted by grants.
      *
-     * @param grants where, and what at most; empty for wherever the caller may
+     * @param grants the upper bound on its rights; empty for all of the caller's
      */
     public Issued issue(Caller caller, @Nullable String description, @Nullable Role role, @Nullable Duration ttl,
             SecretsRight secrets, SortedMap<NamespaceName, List<Grant>> grants) {
@@ -115,7 +114,7 @@ public final class Tokens {
             throw ForbiddenException.ofGiving("an application gets a successor of its own token, and no other");
         }
         Person person = personOf(caller, maker);
-        // What a token may not do, those that it makes may not do either.
+        // A token issued by another token inherits its restrictions.
         TokenScope scope = grants.isEmpty()
                 ? maker.map(found -> found.token().scope()).orElse(TokenScope.of(grants, person))
                 : TokenScope.of(grants, person);
@@ -150,7 +149,7 @@ public final class Tokens {
         return TokenTable.add(store, secret, token, compares, operations);
     }
 
-    /** Returns for whom a token is who is no user of Roster, null for those who are. */
+    /** Returns the external user that the token is for, null for a Roster user. */
     private static @Nullable Person personOf(Caller caller, Optional<StoredToken> maker) {
         ExternalIdentity voucher = caller.voucher();
         if (voucher == null) {
@@ -163,7 +162,7 @@ public final class Tokens {
                 + " provider shows what that has issued");
     }
 
-    /** Refuses a caller who would give a right to read secrets that they could not give to themselves. */
+    /** Denies granting a secrets right that the caller could not grant to itself. */
     static void checkSecrets(Caller caller, SecretsRight secrets) {
         boolean givesAny = caller.may(Role.ADMIN, AccessScope.EVERYWHERE) && caller.means() == Caller.Means.PASSWORD;
         if (!caller.secrets().includes(secrets) && !givesAny) {
@@ -172,7 +171,7 @@ public final class Tokens {
         }
     }
 
-    /** Returns the token that asks for another, empty if a password does. */
+    /** Returns the issuing token, empty if the caller used no token. */
     private Optional<StoredToken> maker(Caller caller) {
         TokenId id = caller.token();
         return id == null
@@ -199,7 +198,7 @@ public final class Tokens {
      * Lists tokens in the order of their ids: all of them for an admin, the caller's own for others.
      *
      * @param limit most tokens wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<Token> list(Caller caller, int limit, @Nullable Position from) {
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
@@ -218,8 +217,8 @@ public final class Tokens {
     }
 
     /**
-     * Revokes a token of the caller, or any if the caller is an admin, and with it those that it has made. A caller that uses a
-     * token can revoke that one, and no other that may do more.
+     * Revokes a token and those it issued. Admins may revoke any token, others only their own. A caller with a token
+     * may revoke that token, but none with a higher role.
      *
      * @return store revision of the change
      */
@@ -234,7 +233,7 @@ public final class Tokens {
         return stored.token().scope().application() == null ? end(stored.token()) : endLine(stored.token());
     }
 
-    /** Ends a token of an application with all that come of the same first one: whoever renews a stolen one has a successor of it. */
+    /** Revokes an application token with its whole renewal chain, because a thief may have renewed it. */
     private long endLine(Token one) {
         TokenId first = Objects.requireNonNullElse(one.scope().first(), one.id());
         List<Operation> deletions = TokenTable.deletionsOf(Outcome.await(store.linearizableView()),
@@ -247,7 +246,7 @@ public final class Tokens {
     public record Changed(Token token, long revision) {}
 
     /**
-     * Takes away from a token of the caller, or from any if the caller is an admin, what it was not used for.
+     * Removes the unused rights of a token. Admins may narrow any token, others only their own.
      *
      * @param use what it was used for, null if that is not known
      */
@@ -272,7 +271,7 @@ public final class Tokens {
         return new Changed(narrower, result.revision().value());
     }
 
-    /** Ends a token with its line; the last ones first, so that the token itself is there until all is done. */
+    /** Revokes a token and its descendants, leaves first, so that the token itself exists until all are gone. */
     private long end(Token first) {
         TokenLineage lines = new TokenLineage(first.user());
         while (true) {

@@ -15,33 +15,33 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Measures which tokens end next that programs use: without another one, these are refused from then on. A token counts that was
- * shown to this member within a day, so one in whose place there is another is forgotten. Who goes on to show one that has ended
- * keeps it here. Members don't tell each other, since that would take a write for what is read.
+ * Publishes the remaining lifetime of the tokens in use that expire next, so that operators can replace them in time. A
+ * token counts if it was presented to this member within a day, so replaced tokens drop out, while expired ones that
+ * are still presented stay. Members do not share this, since it would turn reads into writes.
  *
- * <p>Tokens that were made for a short time are left out: whoever makes one for a day makes the next one, too, and sessions of the
- * console would hide all others.
+ * <p>Short-lived tokens are left out: their clients issue new ones routinely, and console sessions would hide all
+ * others.
  *
- * <p>{@link #note} may be called by any thread, {@link #look} by one.
+ * <p>{@link #note} is thread-safe; call {@link #look} from one thread.
  */
 public final class UsedTokens {
 
-    /** A job that runs every night keeps its token here, also when clocks are set back. */
+    /** More than a day, so that a nightly job's token stays listed even when clocks are set back. */
     static final Duration RECENT = Duration.ofHours(25);
 
     /** Shortest time to live of a token that counts. */
     static final Duration LONG = Duration.ofDays(14);
 
-    /** Before that there is nothing to do, and nothing to remember. */
+    /** Tokens that expire later than this are not tracked. */
     static final Duration SOON = Duration.ofDays(30);
 
-    /** Most time series. Who renews these sees the next ones. */
+    /** Maximum number of time series. Once these tokens are replaced, the next ones appear. */
     static final int MAX_MEASURED = 10;
 
-    /** Most tokens that are remembered, in some megabytes; others have to wait until one of them is forgotten. */
+    /** Maximum number of tracked tokens, a few megabytes; further ones wait for room. */
     static final int MAX_KEPT = 10_000;
 
-    /** How exactly to remember when a token was shown, so that a request seldom has to write. */
+    /** The resolution of the last-use time, so that requests seldom update the map. */
     private static final Duration STEP = Duration.ofMinutes(1);
 
     private static final Comparator<Token> NEXT = Comparator.comparing(Token::expiresAt)
@@ -55,7 +55,6 @@ public final class UsedTokens {
 
     private record Use(Token token, Instant last) {}
 
-    /** Makes it. */
     public UsedTokens(Store store, InstantSource clock, MeterRegistry meters) {
         this.store = store;
         this.clock = clock;
@@ -65,7 +64,7 @@ public final class UsedTokens {
                 .register(meters);
     }
 
-    /** Remembers that a token was shown, if it ends soon. */
+    /** Records that a token was presented, if it expires soon. */
     void note(Token token, Instant now) {
         if (token.expiresAt().isAfter(now.plus(SOON))
                 || token.expiresAt().isBefore(token.createdAt().plus(LONG))) {
@@ -77,7 +76,7 @@ public final class UsedTokens {
         }
     }
 
-    /** Forgets tokens that are no longer used or have been revoked, and measures those that end next. */
+    /** Drops unused and revoked tokens, and updates the gauges for those that expire next. */
     public void look() {
         Instant now = clock.instant();
         ReadView view = store.view();
@@ -89,7 +88,7 @@ public final class UsedTokens {
         }
     }
 
-    /** One that has ended may have been cleared away, which is no reason to be silent about it. */
+    /** An expired token may have been deleted by the sweep, but must still be reported. */
     private static boolean isRevoked(ReadView view, Token token, Instant now) {
         return now.isBefore(token.expiresAt()) && TokenTable.findById(view, token.id()).isEmpty();
     }

@@ -7,12 +7,12 @@ import java.time.Instant;
  *
  * @param name its name
  * @param role what the user may do
- * @param createdAt when the user was made, by the clock of the member that took the request
- * @param secrets of which namespaces the user may read the secrets of configuration
+ * @param createdAt when the user was created, by the receiving member's clock
+ * @param secrets the namespaces whose configuration secrets the user may read
  */
 public record User(UserName name, Role role, Instant createdAt, SecretsRight secrets) {
 
-    /** Makes a user who may read no secrets. */
+    /** Creates a user who may read no secrets. */
     public User(UserName name, Role role, Instant createdAt) {
         this(name, role, createdAt, SecretsRight.NONE);
     }

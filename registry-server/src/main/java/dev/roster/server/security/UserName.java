@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public record UserName(String value) implements Comparable<UserName> {
     private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code name}. */
+    /** Rejects any other form with {@link InvalidArgumentException}, field {@code name}. */
     public UserName {
         if (!isValid(value)) {
             throw new InvalidArgumentException("name", value,
@@ -19,7 +19,7 @@ public record UserName(String value) implements Comparable<UserName> {
         }
     }
 
-    /** Tells whether a text could be the name of a user. */
+    /** Returns whether a text could be the name of a user. */
     public static boolean isValid(String text) {
         return FORM.matcher(text).matches();
     }

@@ -30,9 +30,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users. Changes are decided on a linearizable view and made only if what they were decided on still holds. There is
- * always an admin: a change that takes one away names another one as a witness, which must be unchanged when it is made. May
- * be used by any thread; methods wait for the store.
+ * Manages users. Changes are based on a linearizable view and committed by compare-and-set. An admin always remains: a
+ * change that removes one also compares that another admin is unchanged. Thread-safe; methods block on the store.
  */
 public final class Users {
 
@@ -50,7 +49,7 @@ public final class Users {
     }
 
     /**
-     * A user that was made or changed.
+     * A user that was created or updated.
      *
      * @param user as it is now
      * @param created whether it is new
@@ -62,7 +61,7 @@ public final class Users {
      * Lists users by name.
      *
      * @param limit most users wanted, 1 or more
-     * @param from where to begin, null for the first part
+     * @param from the position, null for the first page
      */
     public Slice<User> list(Caller caller, int limit, @Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
@@ -80,9 +79,9 @@ public final class Users {
     }
 
     /**
-     * Makes a user who may do nothing yet.
+     * Creates a user without any rights.
      *
-     * @param password null for one who cannot sign in until they get one
+     * @param password null for a user who cannot sign in until a password is set
      * @return false if the name is taken, and nothing was changed
      */
     public boolean add(Caller caller, UserName name, @Nullable String password) {
@@ -94,8 +93,9 @@ public final class Users {
     }
 
     /**
-     * Makes or changes a user. Admins may do so with any; everybody who has shown the own password may change it, and no token
-     * may change that of its user. A new password ends the sessions that the user has in consoles; the tokens of programs go on.
+     * Creates or updates a user. Admins may change any user. A user authenticated by password may change that password;
+     * a token may never change its own user's. A new password ends the user's console sessions; other tokens stay
+     * valid.
      *
      * @param role null keeps the present one; needed for a new user
      * @param password null keeps the present one; needed for a new user
@@ -105,9 +105,9 @@ public final class Users {
     }
 
     /**
-     * Makes or changes a user, and says of which namespaces they may read the secrets of configuration.
+     * Creates or updates a user, including the right to read secrets.
      *
-     * @param secrets null keeps what is; only admins may say so
+     * @param secrets null keeps the current right; only admins may set it
      */
     public Change put(Caller caller, UserName name, @Nullable Role role, @Nullable String password,
             @Nullable SecretsRight secrets) {
@@ -132,7 +132,7 @@ public final class Users {
     }
 
     /**
-     * Deletes a user, whose tokens are worth nothing from then on.
+     * Deletes a user, which invalidates the user's tokens.
      *
      * @return store revision of the change
      */
@@ -220,7 +220,7 @@ public final class Users {
                 : Optional.empty();
     }
 
-    /** Returns the condition that another admin is there, unchanged. */
+    /** Returns a guard that another admin exists and is unchanged. */
     private static Compare witness(ReadView view, UserName leaving) {
         KeyRange range = ALL;
         while (true) {

@@ -14,19 +14,18 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Remembers for a working day which passwords were right, so that a program that sends one with every request does not cost a
- * tenth of a second each time, and whoever was let in does not wait for those who guess. Passwords are remembered as an HMAC under a key
- * that this process alone has and nobody ever sees. May be used by any thread.
+ * Caches successful password checks for a working day, so that a client that sends its password with every request does
+ * not cost 0.1 s each time, and known users do not queue behind attackers. Entries are HMACs under a random key that
+ * never leaves this process. Thread-safe.
  *
- * @param <T> what was found together with the password, such as the revision at which the user was last changed: an entry holds only as
- *     long as that is so
+ * @param <T> the value cached with the password, such as the user's revision; an entry is valid only while it matches
  */
 final class VerifiedPasswords<T> {
 
     /** How long a password is remembered. */
     static final Duration LIFETIME = Duration.ofHours(12);
 
-    /** Most entries: some hundred kilobytes. */
+    /** Maximum number of entries: some hundred kilobytes. */
     static final int MAX_ENTRIES = 1000;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -49,7 +48,7 @@ final class VerifiedPasswords<T> {
         this.clock = clock;
     }
 
-    /** Tells whether the password is known to be right together with something. */
+    /** Returns whether the password is cached with this value. */
     boolean contains(Credentials.Password credentials, T found) {
         boolean holds = find(credentials).filter(found::equals).isPresent();
         if (!holds) {
@@ -61,7 +60,7 @@ final class VerifiedPasswords<T> {
         return holds;
     }
 
-    /** Returns what was found together with the password, empty if it is not known to be right. */
+    /** Returns the value cached with the password, empty if the password is not cached. */
     Optional<T> find(Credentials.Password credentials) {
         ByteBuffer digest = digest(credentials);
         synchronized (entries) {
@@ -70,12 +69,12 @@ final class VerifiedPasswords<T> {
         }
     }
 
-    /** Remembers a password that was found right together with something. */
+    /** Caches a verified password with a value. */
     void add(Credentials.Password credentials, T found) {
         add(credentials, found, clock.instant().plus(LIFETIME));
     }
 
-    /** Remembers a password until a time. */
+    /** Caches a verified password until a given time. */
     void add(Credentials.Password credentials, T found, Instant end) {
         ByteBuffer digest = digest(credentials);
         synchronized (entries) {

@@ -21,9 +21,9 @@ public final class AuditBackup {
     private AuditBackup() {}
 
     /**
-     * Verifies.
+     * Verifies the chain in a backup file.
      *
-     * @throws dev.roster.server.store.CorruptStateException if the file is no whole backup
+     * @throws dev.roster.server.store.CorruptStateException if the file is not a complete backup
      * @throws IOException if it can't be read
      */
     public static AuditVerdict verify(Path backup) throws IOException {

@@ -29,27 +29,27 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Drops the oldest entries of the chain when there are too many or they are too old, and says so by an entry.
+ * Drops the oldest entries when the chain is too long or they are too old, and records that in an entry.
  *
- * <p>Anybody who may register an instance can make entries by the thousand. So what admins did is not dropped for them: its
- * entries are carried on, each as it is under a number of its own at the end of the chain, while the others go. The chain stays one
- * without gaps, as every version of the program verifies it. For one thread.
+ * <p>Any client that may register instances can create thousands of entries, which must not push out admin actions.
+ * Those are carried forward: appended again under a new number while the others are dropped. The chain stays gapless,
+ * so every release can verify it. Not thread-safe.
  */
 final class AuditCleaner {
 
-    /** What applications do all the time, with the token of an admin in some places. */
+    /** High-volume actions of applications, which some sites run with an admin token. */
     private static final Set<String> MASS = Set.of("instance.register", "instance.deregister");
 
-    /** Entries that one transaction carries on, and their bytes, about; a command may have two million. */
+    /** Approximate limits on what one transaction carries forward; a command may have 2 MB. */
     private static final int CARRIED_AT_ONCE = 200;
     private static final int MAX_CARRIED_BYTES = 512 * 1024;
 
     private static final int READ_AT_ONCE = 500;
 
-    /** Transactions in a row, after which new entries have their turn again. */
+    /** Consecutive transactions before yielding to new entries. */
     private static final int MAX_STEPS = 20;
 
-    /** Entries that were carried on are older than those around them, so they are looked for when their time is over. */
+    /** Carried-forward entries are older than their neighbours, so a periodic scan finds the expired ones. */
     private static final Duration BETWEEN_LOOKS = Duration.ofDays(1);
 
     private final Store store;
@@ -57,10 +57,10 @@ final class AuditCleaner {
     private final AuditPolicy policy;
     private final InstantSource clock;
     private Instant nextLook = Instant.MIN;
-    /** Of each {@link #READ_AT_ONCE} entries, by the number of the last. */
+    /** Cached counts per {@link #READ_AT_ONCE} entries, keyed by the last entry's number. */
     private final NavigableMap<Long, Counted> counted = new TreeMap<>();
 
-    /** How many entries of admins a stretch of the chain has; it holds as long as the chain has this last one. */
+    /** The number of admin entries in a stretch of the chain; valid while the chain contains {@code last}. */
     private record Counted(AuditMark last, long ofAdmins) {}
 
     AuditCleaner(Store store, AuditWriter writer, AuditPolicy policy, InstantSource clock) {
@@ -70,32 +70,32 @@ final class AuditCleaner {
         this.clock = clock;
     }
 
-    /** What is carried on of those that go. */
+    /** Which dropped entries are carried forward. */
     private enum Kept {
 
-        /** Nothing: admins have filled more than half of the log themselves. */
+        /** None, for example because admin actions fill more than half of the log. */
         NONE,
 
-        /** What admins did: there are too many others. */
+        /** Admin actions, when there are too many other entries. */
         OF_ADMINS,
 
-        /** Whatever is young enough: something behind it is too old. */
+        /** All unexpired entries, when a later one in the chain has expired. */
         YOUNG
     }
 
     /**
-     * What is to go, in several steps if it is much.
+     * The part of the chain to drop, possibly in several steps.
      *
-     * @param last the last entry
+     * @param last the last entry to drop
      */
     private record Cut(AuditMark last, Kept kept) {}
 
     /**
-     * The chain as it is.
+     * The current state of the chain.
      *
      * @param dropped the last entry that was dropped
-     * @param end the last one that there is
-     * @param unchanged the conditions that it is still so
+     * @param end the newest entry
+     * @param unchanged guards that this state is unchanged
      */
     private record Chain(AuditMark dropped, AuditMark end, List<Compare> unchanged) {
         static Chain of(ReadView view) {
@@ -108,7 +108,7 @@ final class AuditCleaner {
         }
     }
 
-    /** Drops what is to go now, or a good part of it. */
+    /** Drops what is due, up to the step limit. */
     void clean() {
         int steps = 0;
         Optional<Cut> cut = cut(store.view());
@@ -121,10 +121,10 @@ final class AuditCleaner {
         }
     }
 
-    /** Drops as much as one transaction takes; false if others have changed the chain. */
+    /** Drops as much as fits into one transaction; returns false if the chain changed concurrently. */
     private boolean step(ReadView view, Cut cut) {
         Chain chain = Chain.of(view);
-        // After a restore the same numbers are those of other entries.
+        // After a restore, the same numbers can belong to other entries.
         if (link(view, cut.last().number()).filter(last -> last.mark().equals(cut.last())).isEmpty()) {
             return false;
         }
@@ -153,7 +153,7 @@ final class AuditCleaner {
         return Outcome.await(store.commit(new Txn(conditions, operations, List.of()))).succeeded();
     }
 
-    /** Reads entries up to the cut, or as many as one transaction takes; returns the last one, and adds those to be kept. */
+    /** Reads entries up to the cut or the transaction limit; returns the last one, and collects those to keep. */
     private AuditLink collect(ReadView view, long first, Cut cut, List<AuditLink> kept) {
         Instant oldest = oldest();
         int bytes = 0;
@@ -183,7 +183,7 @@ final class AuditCleaner {
         return entry.known() && entry.role().equals(Role.ADMIN.label()) && !MASS.contains(entry.action());
     }
 
-    /** Says what is to go; a tenth more than needed when there are too many, so that it is seldom. */
+    /** Decides what to drop. If the chain is too long, drops an extra tenth so that this runs seldom. */
     private Optional<Cut> cut(ReadView view) {
         Chain chain = Chain.of(view);
         Instant oldest = oldest();
@@ -212,7 +212,7 @@ final class AuditCleaner {
         return Optional.empty();
     }
 
-    /** A full log is counted after each tenth that is new, so what was counted before is not read again. */
+    /** A full log is counted after every tenth of new entries, so the counts of complete stretches are cached. */
     private long countOfAdmins(ReadView view, long first, long last) {
         counted.headMap(first).clear();
         long count = 0;

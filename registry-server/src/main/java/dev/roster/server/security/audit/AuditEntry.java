@@ -14,22 +14,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody did, or tried. Texts are cut to {@value #MAX_CHARACTERS} characters.
+ * An audited action or attempt. Texts are truncated to {@value #MAX_CHARACTERS} characters.
  *
- * @param at when, by the clock of the member that was asked, to the millisecond
- * @param member the member that was asked
- * @param caller name of the user; what was claimed, if that was refused
- * @param known whether the caller was who they said
- * @param role role of the caller, empty if they are not known
+ * @param at when, by the receiving member's clock, to the millisecond
+ * @param member the member that received the request
+ * @param caller the caller's name; the claimed name for a failed login
+ * @param known whether the caller was authenticated
+ * @param role the caller's role, empty if not authenticated
  * @param token id of the token that was used, null if none was
  * @param address address that the request came from
  * @param requestId id of the request, null outside of one
  * @param action object and verb
  * @param target what it was done to, by name
  * @param outcome {@code done}, or the code of the problem
- * @param changes what became of what, as far as that was noted
- * @param allowedBy the role or grant by which the caller was allowed to do it; null if it was not, if nothing was asked, and in entries
- *     that were made before {@link dev.roster.server.store.DataVersion#GRANTS}
+ * @param changes the changes that were noted
+ * @param allowedBy the role or grant that authorized it; null if it was denied, if no access check ran, and in entries
+ *     from before {@link dev.roster.server.store.DataVersion#GRANTS}
  */
 public record AuditEntry(Instant at, String member, String caller, boolean known, String role, @Nullable String token,
         String address, @Nullable String requestId, String action, Map<String, String> target, String outcome,
@@ -38,17 +38,19 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
     /** Longest text of an entry. */
     static final int MAX_CHARACTERS = 256;
 
-    /** Has the time of an entry that was carried on, among its targets; before all names that those have. */
+    /** The target key for the original time of a carried-forward entry; sorts before all real target names. */
     private static final String MADE_AT = "(at)";
 
     private static final int MAX_TARGETS = 20;
 
-    /** That of entries that do not say by what something was allowed: each has one form for ever, as its hash is made over it. */
+    /**
+     * The version for entries without {@code allowedBy}. An entry's encoding must never change, because it is hashed.
+     */
     private static final int WITHOUT_REASON = 1;
 
     private static final int VERSION = 2;
 
-    /** Cuts what is too long. */
+    /** Truncates long values. */
     public AuditEntry {
         at = at.truncatedTo(ChronoUnit.MILLIS);
         caller = cut(caller);
@@ -76,9 +78,8 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
     }
 
     /**
-     * Returns how the entry is stored when it is carried on to the end of the chain: with the present time in the place of its own,
-     * which stands beside. Servers of 0.1.0 look for the oldest entries by halves, and would drop young ones if times did not run in
-     * order.
+     * Returns the entry as it is carried forward: with the current time, and the original time among its targets.
+     * Servers of 0.1.0 find the oldest entries by binary search, and would drop recent ones if times were out of order.
      */
     AuditEntry carriedOn(Instant now) {
         Map<String, String> marked = new TreeMap<>(target);
@@ -86,7 +87,7 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return with(now, marked);
     }
 
-    /** Returns the entry as it was before it was carried on; others as they are. */
+    /** Undoes {@code carriedOn}; returns other entries unchanged. */
     AuditEntry asMade() {
         String madeAt = target.get(MADE_AT);
         if (madeAt == null) {
@@ -106,13 +107,13 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
                 changes, allowedBy);
     }
 
-    /** Returns the entry as members of every version can read it. */
+    /** Returns a copy that members of every version can read. */
     AuditEntry withoutReason() {
         return new AuditEntry(at, member, caller, known, role, token, address, requestId, action, target, outcome,
                 changes, null);
     }
 
-    /** Returns the one form of the entry, over which hashes are made. */
+    /** Returns the canonical encoding, which is what is hashed. */
     byte[] canonical() {
         ValueWriter writer = new ValueWriter(allowedBy == null ? WITHOUT_REASON : VERSION).instant(at).text(member)
                 .text(caller).flag(known).text(role)
@@ -125,7 +126,7 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return writer.toBytes();
     }
 
-    /** Reads the one form. */
+    /** Decodes the canonical encoding. */
     static AuditEntry read(byte[] canonical) {
         ValueReader reader = new ValueReader(canonical, VERSION);
         Instant at = reader.instant("at");

@@ -12,7 +12,6 @@ final class AuditKeys {
     static final KeyRange PENDING = KeyRange.prefix("audit/pending/");
     static final KeyRange ENTRIES = KeyRange.prefix("audit/entry/");
 
-    /** All of them. */
     static final KeyRange ALL = KeyRange.prefix("audit/");
 
     private AuditKeys() {}

@@ -12,14 +12,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * An entry in the chain. Its hash is SHA-256 over {@code roster audit 1}, a zero byte, the hash before, the number and the
- * revision (8 bytes each, the highest first) and the entry's one form.
+ * An entry in the chain. Its hash is SHA-256 over {@code roster audit 1}, a zero byte, the hash before, the number and
+ * the revision (8 bytes each, big-endian) and the entry's canonical encoding.
  *
  * @param number 1 for the first
  * @param revision store revision at which it was first stored, which is that of the change if there was one
  * @param previous hash of the one before, 64 hexadecimal digits; zeros for the first
  * @param hash its own
- * @param canonical the entry's one form
+ * @param canonical the entry's canonical encoding
  */
 public record AuditLink(long number, long revision, String previous, String hash, Value canonical) {
 
@@ -29,7 +29,7 @@ public record AuditLink(long number, long revision, String previous, String hash
     private static final int VERSION = 1;
     private static final byte[] LABEL = "roster audit 1\0".getBytes(StandardCharsets.US_ASCII);
 
-    /** Adds an entry behind another. */
+    /** Links an entry after another. */
     static AuditLink after(AuditMark previous, long revision, AuditEntry entry) {
         byte[] canonical = entry.canonical();
         long number = previous.number() + 1;
@@ -51,7 +51,7 @@ public record AuditLink(long number, long revision, String previous, String hash
                 .bytes(HexFormat.of().parseHex(hash)).value(canonical).toValue();
     }
 
-    /** Returns what was done, as it was noted first. */
+    /** Returns the entry as it was first recorded. */
     public AuditEntry entry() {
         return AuditEntry.read(canonical.toBytes()).asMade();
     }
@@ -61,7 +61,7 @@ public record AuditLink(long number, long revision, String previous, String hash
         return new AuditMark(number, hash);
     }
 
-    /** Tells whether the hash is that of what is here. */
+    /** Returns whether the hash matches the content. */
     boolean isGenuine() {
         return hash.equals(hash(previous, number, revision, canonical.toBytes()));
     }

@@ -23,26 +23,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes entries that no change carries: what was refused or failed, log-ins that were refused, and what is not done by the
- * store. They are stored in batches; a member that is killed loses those of the last moment, of which the logger has a line.
+ * Queues the entries that no store change carries: denied or failed actions, failed logins, and actions outside the
+ * store. They are stored in batches; a crash loses the latest, which remain in the logger's output.
  *
- * <p>Strangers can make such entries at will, so there are bounds: of log-ins that were refused {@link #MAX_LOGINS} a minute
- * are kept, and {@link #MAX_WAITING} entries wait. An entry says how many were left out.
+ * <p>Unauthenticated clients can cause such entries at will, so at most {@link #MAX_LOGINS} failed logins a minute are
+ * kept and {@link #MAX_WAITING} entries are queued. An entry records how many were omitted.
  */
 public final class AuditQueue implements AuditSink {
 
-    /** Log-ins that were refused and are kept, in a minute and by a member: so they cannot drive everything else out. */
+    /** Failed logins kept per minute and member, so that they cannot crowd out other entries. */
     static final int MAX_LOGINS = 60;
 
-    /** Most entries that wait to be stored: about a megabyte. */
+    /** The queue's capacity: about a megabyte. */
     static final int MAX_WAITING = 1000;
 
-    /** Places among them that only admins take, so that others who are refused all the time leave room for what admins do. */
+    /** Capacity reserved for admins, so that a flood of denials cannot crowd out their actions. */
     private static final int RESERVED = 200;
 
     private static final int BATCH = 200;
 
-    /** Changes that the entries of a batch tell, about: each has 2 KiB at most, a command two million bytes. */
+    /** Approximate limit on changes per batch; each has at most 2 KiB, and a command 2 MB. */
     private static final int MAX_CHANGES = 500;
 
     private static final Duration WINDOW = Duration.ofMinutes(1);
@@ -57,7 +57,7 @@ public final class AuditQueue implements AuditSink {
     private int logins;
     private long omitted;
 
-    /** Makes it; nothing is stored until {@link #flush} is called. */
+    /** Creates the queue; nothing is stored until {@link #flush} is called. */
     public AuditQueue(AuditWriter writer, InstantSource clock, MeterRegistry meters) {
         this.writer = writer;
         this.clock = clock;
@@ -92,7 +92,7 @@ public final class AuditQueue implements AuditSink {
         return ++logins > MAX_LOGINS;
     }
 
-    /** Stores what waits, as much as one transaction takes. What the store cannot take now waits on. */
+    /** Stores one batch of queued entries. If the write fails, they are queued again. */
     public void flush(Store store) {
         List<AuditEntry> batch = take();
         if (batch.isEmpty()) {

@@ -36,18 +36,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds entries that wait to the chain, and has {@link AuditCleaner} drop old ones. Only the member that
- * leads does so; should two believe that they do, a condition on the head lets one of them through. For one thread.
+ * Appends pending entries to the chain, and lets {@link AuditCleaner} drop old ones. Runs only on the leader; if two
+ * members believe that they lead, a compare on the head lets only one succeed. Not thread-safe.
  */
 public final class AuditSealer {
 
     /** Entries that one transaction adds: each takes two operations. */
     static final int BATCH = 200;
 
-    /** Bytes that one transaction adds, about; a command may have two million. */
+    /** Approximate bytes per transaction; a command may have 2 MB. */
     private static final int MAX_BATCH_BYTES = 512 * 1024;
 
-    /** Entries that are put into the order of their revisions: more than come in a second. */
+    /** How many entries are sorted by revision at once: more than arrive in a second. */
     private static final int SORTED = 2000;
 
     private static final Logger log = LoggerFactory.getLogger(AuditSealer.class);
@@ -57,14 +57,14 @@ public final class AuditSealer {
     private final BooleanSupplier leads;
     private final Counter sealed;
 
-    /** Nothing waits that was written up to this revision; null if that is not known of any. */
+    /** All entries written up to this revision are sealed; null if unknown. */
     private @Nullable Revision sealedUpTo;
 
     /**
-     * Makes it; nothing happens until {@link #round} is called.
+     * Creates the sealer; nothing happens until {@link #round} is called.
      *
-     * @param store the store itself: what this writes has no entry of its own
-     * @param leads whether this member leads
+     * @param store the undecorated store, because these writes are not audited
+     * @param leads whether this member is the leader
      */
     public AuditSealer(Store store, AuditWriter writer, AuditPolicy policy, BooleanSupplier leads, InstantSource clock,
             MeterRegistry meters) {
@@ -75,7 +75,7 @@ public final class AuditSealer {
                 .description("Entries that this member has added to the chain of the audit log").register(meters);
     }
 
-    /** Adds what waits. What the store cannot do now is done in the next round. */
+    /** Seals pending entries. Failed writes are retried in the next round. */
     public void round() {
         if (!leads.getAsBoolean()) {
             return;
@@ -91,7 +91,7 @@ public final class AuditSealer {
         }
     }
 
-    /** Adds what waits in a view, or much of it; tells whether there is more. */
+    /** Seals pending entries of a view; returns whether there are more. */
     private boolean seal(ReadView view) {
         Waiting waiting = waitingIn(view);
         sealedUpTo = null;
@@ -114,7 +114,7 @@ public final class AuditSealer {
         return !view.revision().equals(waiting.upTo());
     }
 
-    /** Takes as many entries as one transaction adds, notes what adds them behind a mark, and returns the mark of the last one. */
+    /** Takes one batch, collects the operations that append it after a mark, and returns the new head. */
     private static AuditMark takeBatch(Deque<KeyValue> waiting, AuditMark head, List<Operation> operations) {
         AuditMark mark = head;
         int bytes = 0;
@@ -134,13 +134,13 @@ public final class AuditSealer {
     }
 
     /**
-     * Entries that wait, in the order of their revisions.
+     * Pending entries in revision order.
      *
-     * @param upTo they are all that were written up to this revision; null if that is not known of any
+     * @param upTo the list is complete up to this revision; null if unknown
      */
     private record Waiting(List<KeyValue> entries, @Nullable Revision upTo) {}
 
-    /** The history is asked where it can be: a read of the keys passes over all that were deleted in the last minutes. */
+    /** Prefers the change history, because a range read must skip all keys deleted in the last minutes. */
     private Waiting waitingIn(ReadView view) {
         Revision after = sealedUpTo;
         if (after != null && !after.isAfter(view.revision())) {
@@ -160,7 +160,7 @@ public final class AuditSealer {
             cursor.read(view.revision().value(), (_, events) -> {
                 for (KeyEvent event : events) {
                     if (event.current() != null) {
-                        // Another leader may have added it since.
+                        // Another leader may have sealed it since.
                         view.find(event.key()).ifPresent(found::add);
                     }
                 }
@@ -185,7 +185,7 @@ public final class AuditSealer {
     public record AuditPolicy(long maxEntries, Duration maxAge) {}
 
     /**
-     * A place in the chain.
+     * A position in the chain.
      *
      * @param number number of an entry, 0 before the first
      * @param hash its hash, 64 hexadecimal digits

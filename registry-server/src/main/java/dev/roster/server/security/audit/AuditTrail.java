@@ -19,17 +19,16 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and verifies the audit log. May be used by any thread; shows this member's replica. */
+/** Reads and verifies the audit log in the local replica. Thread-safe. */
 public final class AuditTrail {
 
-    /** Most entries that one page looks at. */
+    /** Maximum number of entries scanned for one page. */
     static final int MAX_LOOKED_AT = 5_000;
 
     private static final int READ_AT_ONCE = 500;
 
     private final Store store;
 
-    /** Makes it. */
     public AuditTrail(Store store) {
         this.store = store;
     }
@@ -66,7 +65,7 @@ public final class AuditTrail {
         return new AuditPage(view.revision().value(), found, null);
     }
 
-    /** Follows the chain from its first entry to its last, and tells the first that does not fit. */
+    /** Verifies the chain from first to last entry, and reports the first invalid one. */
     public AuditVerdict verify(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = store.view();
@@ -88,12 +87,12 @@ public final class AuditTrail {
     }
 
     /**
-     * Some of the audit log at one revision.
+     * A page of the audit log at one revision.
      *
-     * @param revision the store revision that this shows
+     * @param revision the store revision of this view
      * @param entries newest first
-     * @param next number of the entry before which to go on; null if everything was looked at; there may be more even if nothing
-     *     was found yet
+     * @param next the entry number before which to continue; null once all are scanned. Even an empty page may have a
+     *     next one
      */
     public record AuditPage(long revision, List<AuditLink> entries, @Nullable Long next) {
         public AuditPage {
@@ -102,20 +101,20 @@ public final class AuditTrail {
     }
 
     /**
-     * What is looked for in the audit log; null stands for anything.
+     * A filter for the audit log; null matches anything.
      *
      * @param caller name of the user
-     * @param action what the action begins with, such as {@code config.}; several beginnings have commas between them
+     * @param action comma-separated action prefixes, such as {@code config.}
      * @param outcome {@code done}, the code of a problem, or {@code refused} for any problem
-     * @param target what a value of the target, or the name of what was changed, has, upper and lower case being the same
-     * @param from no earlier
-     * @param to earlier than this
+     * @param target case-insensitive substring of a target value or of a changed resource's name
+     * @param from inclusive start time
+     * @param to exclusive end time
      * @param namespace the namespace of the target
      */
     public record AuditQuery(@Nullable String caller, @Nullable String action, @Nullable String outcome,
             @Nullable String target, @Nullable Instant from, @Nullable Instant to, @Nullable String namespace) {
 
-        /** Looks in all namespaces, and at what belongs to none. */
+        /** Creates a query without a namespace filter. */
         public AuditQuery(@Nullable String caller, @Nullable String action, @Nullable String outcome,
                 @Nullable String target, @Nullable Instant from, @Nullable Instant to) {
             this(caller, action, outcome, target, from, to, null);
@@ -140,13 +139,13 @@ public final class AuditTrail {
     }
 
     /**
-     * What came of a verification.
+     * The result of a verification.
      *
      * @param revision the store revision that was verified
      * @param first number of the first entry that should be there
      * @param last number of the last one
-     * @param verified how many were found right, from the first on
-     * @param head hash of the last entry; whoever notes it down can tell later whether that entry is still the same
+     * @param verified the number of valid entries, counted from the first
+     * @param head hash of the last entry; keep a copy elsewhere to detect later tampering
      * @param pending entries that are stored and not in the chain yet
      * @param flaw what is wrong, null if nothing is
      */
@@ -154,9 +153,9 @@ public final class AuditTrail {
             @Nullable Flaw flaw) {
 
         /**
-         * What does not fit.
+         * A break in the chain.
          *
-         * @param number number of the first entry that does not
+         * @param number number of the first invalid entry
          * @param problem what is wrong with it
          */
         public record Flaw(long number, String problem) {}

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes entries of what happens now on this member. May be used by any thread. */
+/** Creates audit entries for this member. Thread-safe. */
 public final class AuditWriter implements AuditStamp {
-    /** Has the name of the provider that has vouched for the caller. */
+    /** The target key for the caller's identity provider. */
     private static final String PROVIDER = "(provider)";
 
     private final String member;
@@ -30,10 +30,10 @@ public final class AuditWriter implements AuditStamp {
     private final Supplier<DataVersion> agreed;
 
     /**
-     * Makes it.
+     * Creates the writer.
      *
      * @param member name of this member
-     * @param agreed the newest version of what may be written
+     * @param agreed the newest data version that may be written
      */
     public AuditWriter(String member, InstantSource clock, SecureRandom random, Supplier<DataVersion> agreed) {
         this.member = member;
@@ -47,7 +47,7 @@ public final class AuditWriter implements AuditStamp {
         return put(entry(Deed.of(act, AuditLog.DONE))).withoutPrevious();
     }
 
-    /** Returns an entry of what was done just now. */
+    /** Returns an entry with the current time. */
     public AuditEntry entry(Deed deed) {
         Caller caller = deed.caller();
         TokenId token = caller == null ? null : caller.token();
@@ -59,12 +59,12 @@ public final class AuditWriter implements AuditStamp {
                 deed.allowedBy());
     }
 
-    /** Returns an entry of what this member has done by itself. */
+    /** Returns an entry for an action of this member itself. */
     public AuditEntry own(String action, Map<String, String> target) {
         return entry(new Deed(null, "(member)", "", action, target, AuditLog.DONE, List.of(), null, null));
     }
 
-    /** Says among the targets, before their own names, who has vouched for the caller. */
+    /** Adds the caller's identity provider to the targets, under a key that sorts first. */
     private static Map<String, String> withProvider(Map<String, String> target, @Nullable Caller caller) {
         ExternalIdentity voucher = caller == null ? null : caller.voucher();
         if (voucher == null) {
@@ -75,7 +75,7 @@ public final class AuditWriter implements AuditStamp {
         return marked;
     }
 
-    /** Returns what stores an entry until it is in the chain. */
+    /** Returns the operation that stores an entry as pending. */
     PutKey put(AuditEntry entry) {
         AuditEntry readable = DataVersion.GRANTS.isAfter(agreed.get()) ? entry.withoutReason() : entry;
         return new PutKey(AuditKeys.pending(entry.at(), random.nextLong()), Value.of(readable.canonical()));

@@ -21,15 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * A store that adds the entry of the audit log to each transaction that changes something on behalf of what
- * {@link AuditContext} names: the change and its entry are stored together or not at all. A change for which nobody has said
- * whether it needs an entry fails. Whoever puts a transaction in parts adds the entry by
- * {@link dev.roster.server.security.AuditStamp}.
+ * A store decorator that adds the audit entry of the current {@link AuditContext} to each writing transaction, so that
+ * change and entry are stored atomically. A write without an audit context fails. Code that commits a transaction in
+ * parts adds the entry through {@link dev.roster.server.security.AuditStamp}.
  */
 public final class AuditedStore extends ForwardingStore {
     private final AuditWriter writer;
 
-    /** Makes it over another store. */
     public AuditedStore(Store store, AuditWriter writer) {
         super(store);
         this.writer = writer;
@@ -45,7 +43,7 @@ public final class AuditedStore extends ForwardingStore {
         List<Operation> then = withEntry(txn.then(), entry);
         List<Operation> otherwise = withEntry(txn.otherwise(), entry);
         if (count(then) + count(otherwise) > Txn.MAX_OPERATIONS) {
-            // The act is not marked as stored, so whoever began it adds the entry afterwards.
+            // The action is not marked as stored, so the code that began it adds the entry afterwards.
             return super.commit(txn);
         }
         return super.commit(new Txn(txn.compares(), then, otherwise)).thenApply(result -> {

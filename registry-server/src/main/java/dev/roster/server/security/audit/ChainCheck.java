@@ -6,14 +6,14 @@ import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyValue;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a chain entry by entry, up to the first that does not fit. For one thread. */
+/** Verifies a chain entry by entry, up to the first invalid one. Not thread-safe. */
 final class ChainCheck {
     private final AuditMark anchor;
     private AuditMark mark;
     private AuditVerdict.@Nullable Flaw flaw;
 
     /**
-     * Begins.
+     * Starts after the anchor.
      *
      * @param anchor the last entry that was dropped
      */
@@ -51,7 +51,7 @@ final class ChainCheck {
     }
 
     /**
-     * Returns what came of it.
+     * Returns the result.
      *
      * @param head where the chain should end
      */
