@@ -30,11 +30,11 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Hands out the whole state, and replaces it. */
+/** Downloads, inspects and restores backups of the entire state. */
 @RestController
 final class BackupController {
 
-    /** What a caller has to say so that nobody loses a cluster by a slip of the hand. */
+    /** The confirmation that a caller must send, to prevent an accidental restore. */
     private static final String CONFIRMATION = "replace-everything";
 
     private final Backups backups;
@@ -57,13 +57,14 @@ final class BackupController {
         try {
             backup.writeTo(response.getOutputStream());
         } catch (IOException e) {
-            // Nobody reads this answer. Without it the audit log, by which people tell the age of the last backup, would say "done".
+            // The client is gone. Fail anyway, or the audit log, which shows when the last backup was taken, would
+            // record "done".
             throw new ProblemException(
                     ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The caller has not taken the whole backup"));
         }
     }
 
-    /** The entry of the audit log comes after it: what was stored before is replaced by what the backup has. */
+    /** Restores outside the audit context: the audit entry must be written afterwards, or the restore replaces it. */
     private Optional<RestoreOutcome> received(InputStream backup) throws IOException {
         try {
             return AuditContext.outside(() -> {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells how the cluster looks from the member that answers. */
+/** Reports the cluster status as this member sees it. */
 @RestController
 final class ClusterController {
     private final ClusterView cluster;
@@ -25,7 +25,7 @@ final class ClusterController {
         this.survey = survey;
     }
 
-    /** Clients say with everything that they read how fresh it must be; this must be answered without a leader, too. */
+    /** Accepts and ignores the read options that clients send with every read: it must work without a leader. */
     @GetMapping("/api/v1/cluster")
     @RequiresRole(Role.READER)
     ClusterStatus status(ReadOptions options) {

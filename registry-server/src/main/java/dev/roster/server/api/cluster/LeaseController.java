@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells how leases end, and ends those that are held back. */
+/** Reports the state of lease expiry, and releases self-preservation. */
 @RestController
 final class LeaseController {
     private final LeaseExpiry expiry;

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Changes who takes part in the cluster. */
+/** Changes cluster membership and leadership. */
 @RestController
 final class MemberController {
 

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells how the receivers of notifications stand, and tries them. Who they are is a setting, which no caller can change. */
+/** Reports the status of notification receivers, and tests them. Receivers are configured by properties only. */
 @RestController
 final class NotificationController {
     private final Optional<Notifier> notifier;

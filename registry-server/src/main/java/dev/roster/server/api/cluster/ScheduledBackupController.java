@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells how the backups go that the cluster keeps, and has one taken. */
+/** Reports the status of scheduled backups, and triggers one. */
 @RestController
 final class ScheduledBackupController {
     private static final String PATH = "/api/v1/cluster/backups";

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who runs with what: over all items of a namespace, and by name for one of them. */
+/** Reports which versions clients use: for all items of a namespace, and per client for one item. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class AdoptionController {

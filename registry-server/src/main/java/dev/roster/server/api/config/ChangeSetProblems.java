@@ -15,7 +15,7 @@ import dev.roster.server.problem.ProblemReport;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 
-/** What refusals of change sets look like to callers. */
+/** Maps change set exceptions to problem responses. */
 @Component
 final class ChangeSetProblems implements ProblemMapping<ChangeSetException> {
 

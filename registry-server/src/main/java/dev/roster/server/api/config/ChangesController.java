@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Changes of many items that are made together or not at all. */
+/** Changes several items atomically. */
 @RestController
 final class ChangesController {
     private final ConfigReleases releases;

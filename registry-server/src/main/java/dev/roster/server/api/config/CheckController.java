@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What documents are checked against beyond their format, and what would be said of one. */
+/** Manages the metadata and schemas that documents are validated against, and runs trial validations. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class CheckController {

@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters {@code instance}, {@code address} and {@code label}, by which callers say as whom they ask. */
+/** Reads the parameters {@code instance}, {@code address} and {@code label}, which identify a client. */
 final class ClientParameters {
     private ClientParameters() {}
 
     /**
-     * Reads of whom somebody else asks. Nothing is taken for the address if that is not said: it is not the caller's own.
+     * Reads the client that a caller asks about. A missing address does not default to the caller's own.
      *
-     * @param side what the names of the parameters begin with, empty for nothing
+     * @param side prefix of the parameter names, may be empty
      */
     static GrayClient read(String side, @Nullable String instance, @Nullable String address,
             @Nullable List<String> labels) {

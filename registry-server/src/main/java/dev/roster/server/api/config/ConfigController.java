@@ -60,7 +60,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The items of a namespace as they are now. */
+/** Reads and changes the current items of a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/configs")
 final class ConfigController {
@@ -91,7 +91,7 @@ final class ConfigController {
             @RequestBody PublishRequest request) throws Exception {
         ItemKey key = key(namespace, item);
         String content = request.content();
-        // To change threads would take longer than most documents do.
+        // For most documents a thread handoff would cost more than the work itself.
         return content != null && releases.isLight(key, content)
                 ? publish(caller, key, ifMatch, ifNoneMatch, request)
                 : heavy.call(caller, () -> publish(caller, key, ifMatch, ifNoneMatch, request));
@@ -136,7 +136,8 @@ final class ConfigController {
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody UndeleteRequest request) {
         ItemKey key = key(namespace, item);
-        return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, // The version that records a deletion is not an item for which * could stand (RFC 9110, section 13.1.1).
+        return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch,
+                // A deletion marker is not a current item, so * does not match it (RFC 9110, section 13.1.1).
                 () -> "*".equals(ifMatch)
                         ? null
                         : releases.listVersions(caller, key, 1, null).versions().getFirst().version(),
@@ -159,8 +160,8 @@ final class ConfigController {
     }
 
     /**
-     * Spring answers 304 by itself when {@code If-None-Match} names the entity tag. Whoever says who they are gets the version
-     * that a gray release has for them, under the entity tag of that version.
+     * Spring returns 304 automatically when {@code If-None-Match} matches the entity tag. A client that identifies
+     * itself gets the version that a gray release selects for it, with that version's entity tag.
      */
     @GetMapping("/{item}")
     @RequiresRole(Role.READER)

@@ -25,11 +25,11 @@ import dev.roster.server.problem.ProblemReport;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/** What refusals of configuration look like to callers. */
+/** Maps configuration exceptions to problem responses. */
 @Component
 final class ConfigProblems implements ProblemMapping<ConfigException> {
 
-    /** As long as any value in a problem document. */
+    /** The same limit as for any value in a problem document. */
     private static final int MAX_LINE_CHARACTERS = 100;
     private static final Duration GIT_PAUSE = Duration.ofSeconds(10);
 
@@ -89,9 +89,9 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
     }
 
     /**
-     * Reports a flaw of a document.
+     * Reports an error in a document.
      *
-     * @param place what goes in front of the name of the field, such as {@code changes[3].}
+     * @param place prefix of the field name, such as {@code changes[3].}
      */
     static ProblemReport invalidDocument(String place, InvalidDocumentException e) {
         DocumentError flaw = e.flaw();

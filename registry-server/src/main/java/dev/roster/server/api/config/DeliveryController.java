@@ -39,12 +39,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What has become of configuration in applications. Reports come all the time and by themselves, so they are not audited. */
+/** Receives and summarizes the delivery reports of applications. They are frequent and automatic, so not audited. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class DeliveryController {
 
-    /** When to report again after too many reports. */
+    /** Retry delay when reports are rate limited. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final DeliveryReports reports;

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What people say of items, and how much history a namespace keeps of them. */
+/** Manages the labels, owner and description of items, and the history policy of a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class DetailsController {

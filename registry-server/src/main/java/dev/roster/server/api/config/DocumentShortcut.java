@@ -31,17 +31,16 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers requests for the current version of an item that were asked before, word for word, from bytes that are encoded once for
- * each version. A document with secrets, which are shown to some callers only, and an item of which some callers are to have
- * another version are left to the handler.
+ * Fast path for repeated, identical requests for the current version of an item, served from bytes that are encoded
+ * once per version. Documents with secrets and items in a gray release vary by caller, and are left to the handler.
  */
 @Component
 final class DocumentShortcut implements Shortcut {
 
-    /** Most bytes of answers that are kept: sixty of the largest documents. Beyond them rarely used ones are dropped. */
+    /** Cache size in bytes: sixty of the largest documents. Beyond that, rarely used responses are evicted. */
     private static final long MAX_BYTES = 64L * 1024 * 1024;
 
-    /** What an answer takes besides its bytes, about. */
+    /** Approximate memory overhead of a cached response. */
     private static final int OVERHEAD_BYTES = 200;
 
     private static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
@@ -57,10 +56,10 @@ final class DocumentShortcut implements Shortcut {
     private final Counter shared;
 
     /**
-     * The answer for one version.
+     * The cached response for one version.
      *
-     * @param since the revision since which the version is the current one
-     * @param tag its entity tag, null if it is not the same to all callers, which leaves it to the handler
+     * @param since the revision at which the version became current
+     * @param tag its entity tag; null if the response varies by caller, which leaves it to the handler
      * @param body the record, in JSON
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -79,7 +78,7 @@ final class DocumentShortcut implements Shortcut {
                 .baseUnit("bytes").description("Answers with documents that are kept").register(meters);
     }
 
-    /** Remembers that a request asks for the current version of an item, without saying who asks or how secrets are to be shown. */
+    /** Records that a request asks for the current version of an item, without client or secrets parameters. */
     void remember(HttpServletRequest request, ItemKey item) {
         known.remember(request, item);
     }
@@ -92,7 +91,7 @@ final class DocumentShortcut implements Shortcut {
 
     private @Nullable QuickAnswer find(Caller caller, Known<ItemKey> meant, QuickRequest request) {
         if (meant.linearizable()) {
-            // The handler passes a barrier of its own.
+            // Avoid a second read barrier: the handler passes its own.
             if (isLeftToHandler(caller, meant.meaning())) {
                 return null;
             }
@@ -105,7 +104,7 @@ final class DocumentShortcut implements Shortcut {
         Prepared prepared = prepared(meant.meaning(), release);
         String tag = prepared.tag();
         String seen = request.header(HttpHeaders.IF_NONE_MATCH);
-        // There are more ways to name a tag than one.
+        // Leave other forms of If-None-Match to the handler.
         if (tag == null || (seen != null && !seen.equals(tag))) {
             return null;
         }
@@ -134,7 +133,7 @@ final class DocumentShortcut implements Shortcut {
                 (_, other) -> other != null && other.since() == release.since() ? other : encode(release)));
     }
 
-    /** Called for one request for an item at a time. */
+    /** Never called concurrently for the same item. */
     private Prepared encode(SharedRelease shown) {
         Release release = shown.read();
         if (SecretText.hasToken(release.content())) {

@@ -28,13 +28,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What configuration means to an application, and how it differs from another. */
+/** Shows and compares the effective configuration of applications. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class EffectiveController {
     private static final int MAX_PREFIX_CHARACTERS = 200;
 
-    /** Most versions of Spring Boot that are named. */
+    /** Maximum number of Spring Boot versions listed. */
     private static final int MAX_VERSIONS = 20;
 
     private final EffectiveConfigs configs;
@@ -72,7 +72,7 @@ final class EffectiveController {
                 .body(EffectiveRecords.config(target, found, otherVersions(target), wanted));
     }
 
-    /** Versions of the application's instances that may have other rules than the server's: patches have not. */
+    /** Spring Boot versions of the instances whose rules may differ from the server's; patch releases do not. */
     private List<String> otherVersions(Target target) {
         String own = release(EffectiveConfigs.springBoot());
         return versions.springBoot(target.namespace(), target.application()).stream()

@@ -17,7 +17,7 @@ import dev.roster.server.config.secret.SecretText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What configuration means to applications, as records of the API. */
+/** Maps effective configuration to API records. */
 final class EffectiveRecords {
     private EffectiveRecords() {}
 
@@ -52,7 +52,7 @@ final class EffectiveRecords {
                 comparison.same(), comparison.complete());
     }
 
-    /** What is still encrypted here is masked, unless that is asked for: it comes decrypted for those who may read it. */
+    /** Masks values that are still encrypted, unless ciphertext is requested; authorized callers' are decrypted. */
     private static PropertyOrigin origin(Origin origin, @Nullable SecretForm wanted) {
         String value = wanted == SecretForm.CIPHER ? origin.value() : SecretText.mask(origin.value());
         return new PropertyOrigin(value, origin.item().value(), origin.version(), origin.gray(), origin.line(),

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What was published without review, and its review afterwards. */
+/** Lists emergency publications, which bypassed review, and reviews them afterwards. */
 @RestController
 final class EmergencyController {
     private final Emergencies emergencies;

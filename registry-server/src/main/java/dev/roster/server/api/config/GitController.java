@@ -41,7 +41,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The Git repository that a namespace follows. */
+/** Manages the Git source of a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/git")
 final class GitController {
@@ -121,7 +121,7 @@ final class GitController {
             throw new ProblemException(ProblemReport.of(ProblemKind.UNAUTHENTICATED,
                     "The call is not proven by the secret of the namespace's webhook. Give the same secret to Roster and to the repository's host"));
         }
-        // Only now is it known who calls.
+        // The caller is authenticated only from here on.
         Caller host = new Caller("(webhook)", Role.NONE, Caller.Means.NONE, request.getRemoteAddr(), null);
         AuditContext.begin(host, FETCH, Map.of("namespace", namespace), MDC.get("requestId"));
         webhooks.requestFetch(where);

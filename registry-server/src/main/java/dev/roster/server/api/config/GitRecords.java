@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what is said of a Git repository, and makes the records that tell of it. */
+/** Maps between Git sources and their API records. */
 final class GitRecords {
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 

@@ -77,7 +77,7 @@ final class GrayController {
         return () -> items.findRelease(caller, key).map(release -> release.entry().version()).orElse(null);
     }
 
-    /** There are few, so all of them are one page. */
+    /** There are few, so the list is not paged. */
     @GetMapping
     @RequiresRole(Role.READER)
     ResponseEntity<Page<GrayRelease>> list(Caller caller, @PathVariable String namespace, @PathVariable String item,
@@ -126,7 +126,7 @@ final class GrayController {
         };
     }
 
-    /** The entity tag is the number, which changes must name; what applications report changes without it. */
+    /** The entity tag is the number that changes must match; it does not change with the reports of applications. */
     private ResponseEntity<GrayRelease> answer(HttpStatus status, long revision,
             dev.roster.server.config.gray.GrayRelease release) {
         return ResponseEntity.status(status)

@@ -10,7 +10,7 @@ import dev.roster.server.problem.ProblemReport;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 
-/** What refusals of gray releases look like to callers. */
+/** Maps gray release exceptions to problem responses. */
 @Component
 final class GrayProblems implements ProblemMapping<GrayException> {
 

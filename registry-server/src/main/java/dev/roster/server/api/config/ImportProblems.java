@@ -17,11 +17,11 @@ import dev.roster.server.problem.ProblemReport;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** What refusals of imports look like to callers. */
+/** Maps import exceptions to problem responses. */
 @Component
 final class ImportProblems implements ProblemMapping<ImportException> {
 
-    /** Most entries that are named; a preview names all. */
+    /** Maximum number of entries listed; a preview lists all. */
     private static final int MAX_VIOLATIONS = 20;
 
     @Override

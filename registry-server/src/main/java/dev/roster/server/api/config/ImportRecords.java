@@ -11,7 +11,7 @@ import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun;
 
-/** What imports tell, as records of the API. */
+/** Maps import reports to API records. */
 final class ImportRecords {
     private ImportRecords() {}
 

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads changes from requests. What is wrong with one of a list is told with its place, such as {@code changes[3].content}. */
+/**
+ * Reads changes from requests. An error in a list element is reported with its path, such as
+ * {@code changes[3].content}.
+ */
 final class PublicationReader {
     private PublicationReader() {}
 
@@ -47,7 +50,7 @@ final class PublicationReader {
         return new Publication(ConfigRecords.format(format), content, comment);
     }
 
-    /** Reads the number of a version that is wanted. */
+    /** Reads the target version of a rollback. */
     static long toVersion(String place, @Nullable Long version) {
         if (version == null || version < 1) {
             throw ProblemException.invalidArgument(place + "toVersion", version, "the number of a version, 1 or more");
@@ -58,7 +61,7 @@ final class PublicationReader {
     /**
      * Reads one change.
      *
-     * @param place what goes in front of the names of its fields
+     * @param place prefix of its field names
      */
     static ItemChange change(String place, NamespaceName namespace, ConfigChangeRequest request) {
         String name = request.name();

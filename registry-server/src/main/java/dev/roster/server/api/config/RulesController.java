@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What a namespace asks of whoever publishes in it. */
+/** Manages the review rules for publishing in a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/publish-rules")
 final class RulesController {

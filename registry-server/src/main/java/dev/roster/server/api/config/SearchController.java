@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Where a text or a property is, in all namespaces. */
+/** Searches the configuration of all namespaces for a text or a property. */
 @RestController
 final class SearchController {
     private final ConfigSearch search;

@@ -4,7 +4,7 @@ import dev.roster.server.config.SecretForm;
 import dev.roster.server.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 
-/** The parameter {@code secrets}, by which callers say how they want to see secrets. */
+/** Reads the parameter {@code secrets}, which selects how secrets are shown. */
 final class SecretParameter {
     private SecretParameter() {}
 

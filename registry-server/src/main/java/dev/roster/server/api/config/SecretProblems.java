@@ -12,7 +12,7 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
-/** What refusals that have to do with secrets look like to callers. None shows any part of a document. */
+/** Maps secret exceptions to problem responses. None includes any part of a document. */
 @Component
 final class SecretProblems implements ProblemMapping<SecretException> {
 

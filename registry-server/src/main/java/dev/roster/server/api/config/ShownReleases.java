@@ -16,7 +16,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/** Answers with versions of items, as their callers may see them. */
+/** Builds responses for item versions, with secrets in the form that the caller may see. */
 @Component
 final class ShownReleases {
     private final ConfigSecrets secrets;
@@ -26,10 +26,10 @@ final class ShownReleases {
     }
 
     /**
-     * Answers with a version.
+     * Returns the response for a version.
      *
-     * @param revision what the answer shows
-     * @param wanted how secrets are asked for, null if that is not said
+     * @param revision for the revision header
+     * @param wanted the requested form of secrets, null if unspecified
      */
     ResponseEntity<ConfigItem> answer(HttpStatus status, long revision, Caller caller, Release release,
             @Nullable SecretForm wanted) {

@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Brings many items in and out at once. */
+/** Imports, exports and copies items in bulk. */
 @RestController
 final class TransferController {
     private final ConfigImports imports;
@@ -121,7 +121,7 @@ final class TransferController {
         export.writeTo(response.getOutputStream());
     }
 
-    /** What publishes nothing must not read as an import in the audit log. */
+    /** A request that publishes nothing must not be audited as an import. */
     private static void nameInAudit(ImportOptions options) {
         if (options.preview()) {
             AuditContext.rename("config.preview");
@@ -152,7 +152,7 @@ final class TransferController {
                 return charset;
             }
         } catch (IllegalArgumentException e) {
-            // Neither a name nor known: told below.
+            // Illegal or unsupported name: reported below.
         }
         throw ProblemException.invalidArgument("encoding", name,
                 "the name of an encoding, such as windows-1252, GBK or UTF-16LE");

@@ -20,22 +20,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of something as an entity tag (RFC 9110 section 8.8.3), and changes that callers make conditional on it (section 13).
- * Whoever changes an item has seen one version of it, in whatever form its secrets were. A tag is a number and so tells nothing of
- * the document.
+ * Versions as entity tags (RFC 9110 section 8.8.3), and conditional changes (section 13). A tag matches its version
+ * whatever form the secrets had. It is a number, so it reveals nothing of the document.
  *
- * <p>Features know one condition: the number that was seen. That of a single tag is passed on as it is; for {@code *} and for lists
- * it is looked up which number meets them now.
+ * <p>Features support one condition: the expected number. A single tag is passed on as it is; for {@code *} and for
+ * lists, the current number is looked up and matched first.
  */
 final class VersionTag {
     private static final Pattern NUMBER = Pattern.compile("([1-9][0-9]{0,17})(?:-(?:masked|cipher|plain))?");
     private static final String IF_MATCH = "If-Match";
     private static final String IF_NONE_MATCH = "If-None-Match";
 
-    /** What was seen by those whose condition nothing meets: it is never current. */
+    /** The expected version for a condition that nothing matches: it is never current. */
     private static final long NEVER = -1;
 
-    /** Attempts of a change whose condition is met by whatever is there, while others change it, too. */
+    /** Attempts of a change whose expected version is looked up first, and may change concurrently. */
     private static final int MAX_ATTEMPTS = 16;
 
     private VersionTag() {}
@@ -44,18 +43,18 @@ final class VersionTag {
         return "\"" + version + "\"";
     }
 
-    /** Returns the tag of a document with secrets: what is not the same to its readers has not the same tag. */
+    /** Returns the tag of a document with secrets; each form of the secrets has its own tag. */
     static String of(long version, SecretForm form) {
         return "\"" + version + "-" + form.name().toLowerCase(Locale.ROOT) + "\"";
     }
 
     /**
-     * Publishes on the conditions of a request.
+     * Publishes under the preconditions of a request.
      *
      * @param ifMatch value of the header, null if there is none
      * @param ifNoneMatch value of the header, null if there is none
      * @param present finds the version that is current, null if there is none
-     * @param publish publishes with what is expected then
+     * @param publish publishes with the resulting expectation
      */
     static <T> T publish(@Nullable String ifMatch, @Nullable String ifNoneMatch, Supplier<@Nullable Long> present,
             Function<Expectation, T> publish) {
@@ -80,11 +79,11 @@ final class VersionTag {
     }
 
     /**
-     * Makes a change on the condition of a request.
+     * Makes a change under the precondition of a request.
      *
      * @param ifMatch value of the header, null if there is none
      * @param present finds the number that is current, null if there is none
-     * @param change makes the change, given the number that must be current, null if the caller does not say
+     * @param change makes the change, given the number that must be current, null without the header
      */
     static <T> T change(@Nullable String ifMatch, Supplier<@Nullable Long> present,
             Function<@Nullable Long, T> change) {
@@ -101,7 +100,7 @@ final class VersionTag {
         });
     }
 
-    /** Makes a change as {@link #change} does, and refuses those who do not say what they have seen. */
+    /** Like {@link #change}, but rejects a request without {@code If-Match}. */
     static <T> T changeSeen(@Nullable String ifMatch, Supplier<@Nullable Long> present, Function<Long, T> change) {
         return change(ifMatch, present, seen -> {
             if (seen == null) {
@@ -124,7 +123,7 @@ final class VersionTag {
         return number.matches() && Long.parseLong(number.group(1)) == version;
     }
 
-    /** Each attempt fails only because somebody else has made a change since it was looked what is there. */
+    /** An attempt fails only if a concurrent change happened after the current version was read. */
     private static <T> T attempt(Supplier<T> change) {
         for (int left = MAX_ATTEMPTS;; left--) {
             try {

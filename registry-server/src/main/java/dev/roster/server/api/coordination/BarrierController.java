@@ -43,7 +43,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Barriers: parties wait for each other, and all go on or none does. */
+/** Barriers: parties wait for each other, and either all proceed or none does. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/barriers")
 final class BarrierController {
@@ -113,7 +113,7 @@ final class BarrierController {
         return answer(status.phase() == BarrierPhase.OPEN ? HttpStatus.OK : HttpStatus.ACCEPTED, status);
     }
 
-    /** Leaves; one who is sent away by another user goes to the audit log. */
+    /** Leaves the barrier. Audited if it removes another user's arrival, or has a reason. */
     @DeleteMapping("/{name}/arrivals/{arrival}")
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "programs do it all the time")

@@ -40,7 +40,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/** Answers requests about locks, elections and semaphores, in which these are alike. */
+/** Request handling that locks, elections and semaphores share. */
 @Component
 final class ClaimResponses {
     private final Claims claims;
@@ -59,7 +59,7 @@ final class ClaimResponses {
         return new ClaimTarget(kind, new NamespaceName(namespace), new ObjectName(name));
     }
 
-    /** Reads which session is to hold something. */
+    /** Reads the required session id. */
     static SessionId session(@Nullable String session) {
         if (session == null) {
             throw ProblemException.invalidArgument("session", null, "the id of a session, 16 hexadecimal digits");
@@ -67,7 +67,7 @@ final class ClaimResponses {
         return new SessionId(session);
     }
 
-    /** Claims a lock or an office. */
+    /** Claims a lock or leadership. */
     ResponseEntity<Claim> claim(Caller caller, ClaimTarget target, String claim, ClaimRequest request,
             @Nullable String wait) {
         String value = request.value();
@@ -75,7 +75,7 @@ final class ClaimResponses {
                 !Boolean.FALSE.equals(request.queue()), value == null ? "" : value), wait);
     }
 
-    /** Claims something: 200 when it is held, 202 when the claim waits in the queue. */
+    /** Makes a claim: 200 when it is held, 202 when the claim waits in the queue. */
     ResponseEntity<Claim> claim(Caller caller, ClaimTarget target, String claim, ClaimTerms terms,
             @Nullable String wait) {
         ClaimStatus status = claims.claim(caller, target, new ClaimId(claim), terms, WaitReader.read(wait));
@@ -97,7 +97,7 @@ final class ClaimResponses {
                 ended.claim().owner(), "fencingToken", Long.toString(ended.claim().created()));
     }
 
-    /** Replaces what others are shown of a claim. */
+    /** Replaces the published value of a claim. */
     ResponseEntity<Claim> proclaim(Caller caller, ClaimTarget target, String claim, @Nullable String value) {
         if (value == null) {
             throw ProblemException.invalidArgument("value", null, "a string");
@@ -111,7 +111,7 @@ final class ClaimResponses {
                 .body(CoordinationRecords.claim(claim));
     }
 
-    /** Tells who holds something, at once or when that has changed since the caller has seen it. */
+    /** Returns the holders and waiters: immediately, or by long poll once they differ from the caller's entity tag. */
     ResponseEntity<ClaimQueue> get(Caller caller, ClaimTarget target, @Nullable String wait, @Nullable String seen,
             ReadOptions options) {
         Duration patience = WaitReader.read(wait);
@@ -126,7 +126,7 @@ final class ClaimResponses {
                 : ResponseEntity.ok().headers(headers).body(CoordinationRecords.queue(line));
     }
 
-    /** Weak, because the revision in the answer moves on while the claims are as they were. */
+    /** Weak, because the revision in the response advances while the claims are unchanged. */
     private static String tag(OrderedClaims line) {
         CRC32C sum = new CRC32C();
         StringBuilder text = new StringBuilder().append(line.limit());

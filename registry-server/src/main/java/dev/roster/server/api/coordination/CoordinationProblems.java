@@ -35,7 +35,7 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
-/** What refusals of coordination look like to callers. */
+/** Maps coordination exceptions to problem responses. */
 @Component
 final class CoordinationProblems implements ProblemMapping<CoordinationException> {
     @Override

@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Counters that all programs share. */
+/** Distributed counters. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/counters/{name}")
 final class CounterController {

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Elections: locks whose holder, the leader, says something to all others. */
+/** Elections: locks whose holder, the leader, publishes a value. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/elections")
 final class ElectionController {

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-/** Tells operators which queues and counters there are, and whether sessions are alive. */
+/** Lists queues, counters and the liveness of sessions, for operators. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class ListingController {
@@ -81,7 +81,7 @@ final class ListingController {
         return new Page<>(revision, signs, null);
     }
 
-    /** Returns where a page begins, once this member shows its revision. */
+    /** Returns the start of a page, once this member has reached its revision. */
     private Slice.@Nullable Position awaitPosition(PageQuery query, ReadOptions options) {
         ClaimPage.Position from = ClaimResponses.position(query.cursor());
         fence.await(options.linearizable(), Math.max(from == null ? 0 : from.revision(), options.minRevision()));

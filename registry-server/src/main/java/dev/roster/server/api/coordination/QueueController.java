@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Queues: items leave in the order in which they came. */
+/** FIFO queues. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/queues/{name}")
 final class QueueController {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 /**
- * Why somebody does by hand what programs do all the time. With a reason it always goes to the audit log.
+ * The reason for a manual operation that programs normally perform. With a reason it is always audited.
  *
  * @param text null if none was given
  */

@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Sessions by which programs hold something. */
+/** Sessions, which own the claims of programs. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/sessions")
 final class SessionController {

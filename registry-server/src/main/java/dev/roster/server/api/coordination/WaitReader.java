@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads for how long a request is ready to wait. */
+/** Reads the {@code wait} parameter of a long poll. */
 final class WaitReader {
 
     private WaitReader() {}

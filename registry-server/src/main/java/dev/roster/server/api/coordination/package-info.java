@@ -1,7 +1,7 @@
 /**
  * Coordination over HTTP: sessions, and the locks, elections and semaphores that are claimed by them.
  *
- * <p>Offers nothing to other packages. Knows the feature's public face and the plumbing of {@code web}; no keys, no leases.
+ * <p>Exports nothing. Uses the feature's public API and {@code web}, never keys or leases.
  */
 @NullMarked
 package dev.roster.server.api.coordination;

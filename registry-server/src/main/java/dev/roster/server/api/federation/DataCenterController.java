@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells people how the links to other data centers are, and followers what has changed. */
+/** Reports the state of links to other data centers, and serves changes to those that replicate from this one. */
 @RestController
 @RequestMapping("/api/v1/datacenters")
 final class DataCenterController {
@@ -34,7 +34,7 @@ final class DataCenterController {
         return report.get(caller);
     }
 
-    /** The export checks each namespace, and tells a follower that has lost its last right so. */
+    /** Needs no role: the export checks each namespace, and must notify a data center that lost its last grant. */
     @PostMapping(path = "/changes", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.NONE)
     @NotAudited(because = "it only reads")

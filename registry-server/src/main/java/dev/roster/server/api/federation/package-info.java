@@ -1,4 +1,4 @@
-/** Other data centers over HTTP: how the links are, and the changes that followers ask for. */
+/** Federation over HTTP: the state of links, and the changes that other data centers request. */
 @NullMarked
 package dev.roster.server.api.federation;
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * On what the change of one key depends (RFC 9110, section 13.1), as it was sent. The entity tag is the revision that wrote the key:
- * its version would not do, as that begins again when the key is deleted and made anew.
+ * The preconditions of a change to one key (RFC 9110, section 13.1), as sent. The entity tag is the revision of the
+ * last write: the key's version would not do, since it restarts when the key is deleted and recreated.
  */
 record KeyConditions(@Nullable String ifMatch, @Nullable String ifNoneMatch, @Nullable String ifValue) {
     private static final Pattern REVISION = Pattern.compile("[1-9][0-9]{0,17}");
@@ -30,7 +30,7 @@ record KeyConditions(@Nullable String ifMatch, @Nullable String ifNoneMatch, @Nu
     /**
      * Returns what the store is to compare.
      *
-     * @param current asked only to choose among several tags, since the store knows no "or"
+     * @param current read only to choose among several tags, since the store has no "or"
      */
     List<Compare> compares(Key key, Supplier<Optional<KeyValue>> current) {
         List<Compare> compares = new ArrayList<>();

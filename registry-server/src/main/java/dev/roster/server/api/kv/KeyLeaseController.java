@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The leases of keys, those that clients of etcd were granted too. */
+/** The leases of keys, including those granted to etcd clients. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/key-leases")
 final class KeyLeaseController {

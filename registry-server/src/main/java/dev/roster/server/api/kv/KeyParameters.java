@@ -15,10 +15,10 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the requests for keys have in common. */
+/** Reads the parameters that key requests share. */
 final class KeyParameters {
 
-    /** The path of a key that is named by a parameter. */
+    /** The placeholder path for a key that is given as a query parameter. */
     private static final String ELSEWHERE = "-";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
@@ -56,7 +56,7 @@ final class KeyParameters {
         return text == null || text.isEmpty() ? null : KeyRecords.key("prefix", text);
     }
 
-    /** Reads a switch, which its name alone turns on. */
+    /** Reads a flag; a parameter without a value is true. */
     static boolean flag(String field, @Nullable String text) {
         return switch (text) {
             case "", "true" -> true;
@@ -81,7 +81,7 @@ final class KeyParameters {
         return text == null ? KeyRecords.WHOLE : Math.clamp(number("valueBytes", text), 0, KeyRecords.WHOLE);
     }
 
-    /** Reads a time to live. It has whole seconds, since clients of etcd are told no others. */
+    /** Reads a TTL. Only whole seconds are allowed, since etcd clients cannot be given fractions. */
     static Duration ttl(String text) {
         String expected = "whole seconds, such as 30 or PT30S";
         try {

@@ -27,11 +27,11 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** What refusals of keys look like to callers. */
+/** Maps key exceptions to problem responses. */
 @Component
 final class KeyProblems implements ProblemMapping<KeyException> {
 
-    /** Watches end now and then. */
+    /** Other watches may have ended by then. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     @Override
@@ -57,7 +57,7 @@ final class KeyProblems implements ProblemMapping<KeyException> {
         };
     }
 
-    /** With its revision, so that a client that reads again sees at least what has refused it. */
+    /** Includes the revision, so that a client that rereads sees at least the state that failed its condition. */
     static ProblemReport mismatch(String detail, Revision revision) {
         return ProblemReport.of(ProblemKind.KEY_MISMATCH, detail).withCurrentRevision(revision.value())
                 .withHeader(RevisionHeader.NAME, Long.toString(revision.value()));
@@ -73,7 +73,7 @@ final class KeyProblems implements ProblemMapping<KeyException> {
                 + " has ended or is not of this namespace; the lease of a ttl takes no other key"));
     }
 
-    /** Waits for a change whose lease the caller has named. Elsewhere leases are the server's own, and their end is a conflict. */
+    /** Awaits a change with a lease from the caller. Elsewhere leases are internal, and their expiry is a conflict. */
     static <T> T awaitLeased(Supplier<CompletableFuture<T>> change) {
         try {
             return KeyEdits.await(change.get());

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows the keys of any tree: one, many, or what became of one. */
+/** Reads the keys of any tree: a single key, a listing, or a key's history. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class KeyReadController {
@@ -58,7 +58,7 @@ final class KeyReadController {
     private final ResponseBudget budget;
     private final FairCpuExecutor work;
 
-    /** Whose keys are shown, and how much of each value. */
+    /** Which tree is read, and how many bytes of each value. */
     @FromQuery
     record Shown(@Nullable String tree, @Nullable String valueBytes) {}
 
@@ -75,7 +75,7 @@ final class KeyReadController {
         this.work = work;
     }
 
-    /** A raw value is never called text: a browser must not make a page of what somebody has stored. */
+    /** A raw value is never served as text: a browser must not render stored content as a page. */
     @GetMapping("/keys/{*path}")
     @RequiresRole(Role.READER)
     @RespondsWith(KeyEntry.class)
@@ -155,7 +155,7 @@ final class KeyReadController {
                 .toList());
     }
 
-    /** Returns the revision to show. One that this member has not reached may come from another, so the leader is asked first. */
+    /** Returns the revision to read. One ahead of this member may come from another, so it catches up first. */
     private Revision await(ReadOptions options, @Nullable Revision wanted) {
         boolean ahead = wanted != null && wanted.value() > fence.current();
         Revision reached = new Revision(fence.await(options.linearizable() || ahead, options.minRevision()));

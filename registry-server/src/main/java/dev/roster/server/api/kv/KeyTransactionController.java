@@ -40,7 +40,7 @@ final class KeyTransactionController {
         this.budget = budget;
     }
 
-    /** One that only reads is for readers too, and like other reads has no entry in the audit log. */
+    /** A read-only transaction is allowed for readers and, like other reads, is not audited. */
     @PostMapping(path = "/api/v1/namespaces/{namespace}/key-transactions", consumes = MediaType.APPLICATION_JSON_VALUE, produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
     @Audited("key.transaction")
@@ -58,7 +58,7 @@ final class KeyTransactionController {
                 result.results().stream().map(KeyTransactionController::told).toList());
     }
 
-    /** What has changed something must not look refused, or it would be sent again. */
+    /** A transaction that has written must not look rejected, or the client would retry it. */
     private void takeRoom(Caller caller, TxnResult result) {
         try {
             budget.take(caller, result.results().stream()

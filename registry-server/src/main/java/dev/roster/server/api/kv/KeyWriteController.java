@@ -51,7 +51,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Puts and deletes keys. It says what it produces, so that who accepts no JSON is refused before the change and not after it. */
+/**
+ * Puts and deletes keys. Declares {@code produces}, so that a client that does not accept JSON is rejected before the
+ * change, not after it.
+ */
 @RestController
 @RequestMapping(path = "/api/v1/namespaces/{namespace}/keys", produces = MediaType.APPLICATION_JSON_VALUE)
 final class KeyWriteController {
@@ -135,7 +138,7 @@ final class KeyWriteController {
                 .build();
     }
 
-    /** An empty prefix is refused: it is what a script sends whose variable is not set. */
+    /** An empty prefix is rejected: a script sends one when its variable is unset. */
     @DeleteMapping
     @RequiresRole(Role.APPLICATION)
     @Audited("key.delete-prefix")
@@ -189,7 +192,7 @@ final class KeyWriteController {
         }
     }
 
-    /** Has the entry of the audit log name the key, which the path need not. */
+    /** Adds the key to the audit entry, since the path may not contain it. */
     private static void audit(Tree tree, String what, @Nullable Key key) {
         Map<String, String> target = new HashMap<>(Map.of("namespace", tree.namespace().value(), what,
                 key == null ? "" : KeyRecords.text(key)));
@@ -210,7 +213,7 @@ final class KeyWriteController {
         return text == null ? null : KeyParameters.ttl(text);
     }
 
-    /** Not by Spring's converters, which look at the header that {@link ValueBodyFilter} overrules. */
+    /** Bypasses Spring's converters, which read the header that {@link ValueBodyFilter} overrides. */
     private static Value value(HttpServletRequest request) {
         try {
             return KeyParameters.value("value", request.getInputStream().readAllBytes());

@@ -16,13 +16,13 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a listing of keys is asked for, as it was sent. Its cursor is its own, since keys are longer than other names and no text. */
+/** The raw parameters of a key listing. It has its own cursor format, since keys are binary and longer than names. */
 @FromQuery
 record ListingQuery(@Nullable String prefix, @Nullable String delimiter, @Nullable String sort, @Nullable String order,
         @Nullable String contains, @Nullable String leased, @Nullable String changedAfter, @Nullable String count,
         @Nullable String revision, @Nullable String limit, @Nullable String cursor) {
 
-    /** A search may take as long as the lengths of text and value multiplied. */
+    /** A search can take time proportional to the length of the text times that of the value. */
     private static final int MAX_CONTAINS_CHARACTERS = 200;
 
     private record Position(@Nullable Revision at, @Nullable Key after) {}

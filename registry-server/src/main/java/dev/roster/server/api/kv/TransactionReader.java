@@ -26,7 +26,7 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a transaction of what was sent, and names what is wrong with it by its path. */
+/** Converts a request to a transaction, and reports errors with their field path. */
 final class TransactionReader {
     private TransactionReader() {}
 

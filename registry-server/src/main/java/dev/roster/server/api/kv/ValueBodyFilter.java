@@ -24,16 +24,16 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Makes the body of a write to a key its value, whatever media type it claims. {@code curl -d} calls everything a form, which the
- * container would read as parameters, and {@code curl -T} names no type at all. It runs when the query is known to be readable, and
- * before anybody asks for a parameter.
+ * Treats the body of a key write as the raw value, whatever its media type. {@code curl -d} labels everything as a
+ * form, which the container would parse as parameters, and {@code curl -T} sends no type at all. Runs after the query
+ * string is validated, and before any parameter is read.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 25)
 final class ValueBodyFilter extends OncePerRequestFilter {
     private static final Pattern KEYS = Pattern.compile("/api/v1/namespaces/[^/]+/keys(/.*)?");
 
-    /** A {@code POST} without a media type stays refused: a page of any site may send one, but no {@code PUT}. */
+    /** A {@code POST} without a media type stays rejected: any site can send one (CSRF), but not a {@code PUT}. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         boolean writes = request.getMethod().equals("PUT")

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How much a namespace may have. */
+/** Manages the quota of a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/quota")
 final class QuotaController {
@@ -41,7 +41,7 @@ final class QuotaController {
         return quota(quotas.get(caller, where));
     }
 
-    /** It limits what others may do in the namespace, its own admins too. */
+    /** A quota also limits the namespace's own admins. */
     @PutMapping
     @RequiresRole(Role.ADMIN)
     @Audited("namespace.quota")

@@ -1,7 +1,7 @@
 /**
  * The list of namespaces over HTTP: {@code /api/v1/namespaces}.
  *
- * <p>Offers nothing to other packages. Must not know what is in a namespace, nor the store.
+ * <p>Exports nothing. Must not depend on the contents of namespaces or on the store.
  */
 @NullMarked
 package dev.roster.server.api.namespaces;

@@ -29,7 +29,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-/** Where a name, an address, a property or a value is. */
+/** Searches for a name, an address, a property or a value. */
 @RestController
 final class GlobalSearchController {
     private final Search search;

@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** What needs attention in a namespace, and what is under way. */
 @RestController
 final class OverviewController {
-    /** Most entries of each list: as many as there can be open change sets. */
+    /** Maximum entries per list; equals the limit of open change sets. */
     private static final int MAX_LIMIT = 200;
 
     private final NamespaceSummaries situations;

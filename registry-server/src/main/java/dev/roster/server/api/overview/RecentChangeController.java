@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-/** What has changed last in a namespace. */
+/** The recent changes in a namespace. */
 @RestController
 final class RecentChangeController {
     private final Timeline timeline;

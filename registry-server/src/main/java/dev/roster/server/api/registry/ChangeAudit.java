@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Writes each instance that operators change to the audit log, as it was before and as it is after. */
+/** Audits each instance that an operator changes, with its state before and after. */
 @Component
 final class ChangeAudit {
     private final AuditLog audit;
@@ -25,7 +25,7 @@ final class ChangeAudit {
         record(caller, changes, "");
     }
 
-    /** The same, with a reason that no instance carries. */
+    /** Audits with an explicit reason, instead of the one stored in the instance. */
     void record(Caller caller, Changes changes, String reason) {
         changes.changes().forEach(change -> {
             InstanceKey key = change.before().key();

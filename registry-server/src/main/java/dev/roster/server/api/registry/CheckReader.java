@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes checks of what was sent. */
+/** Converts health check registrations to checks. */
 final class CheckReader {
     private CheckReader() {}
 

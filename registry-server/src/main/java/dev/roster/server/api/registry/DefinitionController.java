@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What is said of a service as a whole. */
+/** Manages the definition of a service. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/services/{service}/definition")
 final class DefinitionController {

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-/** Who follows which service. */
+/** Reports which applications subscribe to which services. */
 @RestController
 final class DependencyController {
     private final Dependencies dependencies;

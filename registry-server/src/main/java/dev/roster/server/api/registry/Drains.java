@@ -15,14 +15,14 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/** Lets requests that drain instances wait for acknowledgements, each on its own virtual thread; counts what came of them. */
+/** Lets drain requests wait for acknowledgements, each on its own virtual thread, and counts the outcomes. */
 @Component
 final class Drains {
 
-    /** Most requests that wait: each asks all members several times a second. */
+    /** Maximum waiting requests: each polls all members several times a second. */
     static final int MAX_WAITING = 200;
 
-    /** Most subscribers that an answer names. */
+    /** Maximum subscribers listed in a response. */
     static final int MAX_PENDING = 100;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -46,10 +46,10 @@ final class Drains {
     }
 
     /**
-     * Changes an instance, and waits until everybody who follows its service knows.
+     * Changes an instance, and waits until all subscribers of its service have acknowledged the change.
      *
-     * @param change makes the change, and returns the revision that shows it
-     * @throws ProblemException if too many wait already; nothing is changed then
+     * @param change makes the change, and returns its revision
+     * @throws ProblemException if too many requests are waiting; nothing is changed then
      */
     AckStatus drain(Caller caller, InstanceKey instance, Supplier<Long> change, Duration patience) {
         if (!places.tryAcquire()) {

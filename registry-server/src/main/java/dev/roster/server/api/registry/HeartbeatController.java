@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What instances say of themselves again and again. */
+/** Receives the heartbeats and check reports of instances. */
 @RestController
 final class HeartbeatController {
     private final ServiceCatalog catalog;

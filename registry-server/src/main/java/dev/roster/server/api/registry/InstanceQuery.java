@@ -15,13 +15,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What those who look for instances ask for. */
+/** The query parameters of an instance lookup. */
 @FromQuery
 record InstanceQuery(@Nullable String healthy, @Nullable String status, @Nullable String zone, @Nullable String cluster,
         @Nullable String version, List<String> tag, @Nullable String filter, @Nullable String selector,
         @Nullable String sort) {
 
-    /** Most tags that may be asked for. */
     private static final int MAX_TAGS = 32;
 
     Selection selection() {

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Where callers of a service are to send how much. */
+/** Serves the load-balancing table of a service: its instances with their weights. */
 @RestController
 final class LoadBalancingController {
     private final LoadBalancing balancing;
@@ -36,7 +36,7 @@ final class LoadBalancingController {
         this.fence = fence;
     }
 
-    /** Tells tables apart from other answers about the service. */
+    /** Cache key that distinguishes tables from other responses about the service. */
     private record ForZone(@Nullable String zone) {}
 
     @GetMapping(path = "/api/v1/namespaces/{namespace}/services/{service}/load-balancing", produces = MediaType.APPLICATION_JSON_VALUE)

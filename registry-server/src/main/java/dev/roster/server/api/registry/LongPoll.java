@@ -24,16 +24,16 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets requests wait until a service changes, each on its own virtual thread. When the server stops they are answered at once, as if
- * their time were over, and ask another member.
+ * Lets requests wait until a service changes, each on its own virtual thread. On shutdown they return immediately, as
+ * if they had timed out, and the clients turn to another member.
  */
 @Component
 final class LongPoll implements SmartLifecycle {
 
-    /** Longest wait: below the 30 s after which many a proxy, and the server itself, takes a connection to be idle. */
+    /** Maximum wait: below the 30 s idle timeout of many proxies, and of the server itself. */
     static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
-    /** Most requests that wait: each holds a thread, a connection and a watch. Whoever follows much has one stream instead. */
+    /** Maximum waiting requests: each holds a thread, a connection and a watch. Heavy users should use a stream. */
     static final int MAX_WAITING = 2000;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -49,7 +49,7 @@ final class LongPoll implements SmartLifecycle {
         this.reauthorization = reauthorization;
     }
 
-    /** Reads for how long a request is ready to wait, zero if it does not say. */
+    /** Reads the {@code wait} parameter; zero if it is absent. */
     static Duration read(@Nullable String text) {
         if (text == null) {
             return Duration.ZERO;
@@ -66,10 +66,11 @@ final class LongPoll implements SmartLifecycle {
     }
 
     /**
-     * Waits until a service changes, or the time is over.
+     * Waits until a service changes, or the wait times out.
      *
      * @param after the revision that the caller has seen
-     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller would not be let in any more
+     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller is no longer
+     *     authenticated
      */
     void await(Caller caller, ServiceKey service, long after, Duration wait) {
         if (!places.tryAcquire()) {
@@ -124,12 +125,12 @@ final class LongPoll implements SmartLifecycle {
 
         @Override
         public void onProgress(long revision) {
-            // The service is as it was.
+            // The service is unchanged.
         }
 
         @Override
         public void onCompacted(long oldestRevision) {
-            // Who looks again sees what there is.
+            // Wake the request: it rereads the current state.
             changed.countDown();
         }
 

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who offers a service. */
+/** Service discovery: looks up the instances of a service. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/services/{service}")
 final class LookupController {
@@ -84,7 +84,7 @@ final class LookupController {
                         next(page)));
     }
 
-    /** Weak, because the revision in the answer moves on while the service is as it was. */
+    /** Weak, because the revision in the response advances while the service is unchanged. */
     static String tag(String state, boolean held) {
         return "W/\"" + state + (held ? "-held\"" : "\"");
     }

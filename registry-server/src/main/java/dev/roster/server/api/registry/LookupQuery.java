@@ -3,7 +3,7 @@ package dev.roster.server.api.registry;
 import dev.roster.server.registry.ServiceKey;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked about a service. Its hash is worked out once: whoever asks again and again does it with the same one. */
+/** The cache key of a lookup. The hash is precomputed, since repeated requests reuse the same instance. */
 final class LookupQuery {
     private final ServiceKey service;
     private final Object how;
@@ -11,11 +11,10 @@ final class LookupQuery {
     private final int hash;
 
     /**
-     * Makes a question.
+     * Creates a query.
      *
-     * @param service about which service
-     * @param how what else the answer depends on, told apart by its equality
-     * @param held whether the end of leases is held back, which answers tell
+     * @param how what else the response depends on, compared by equality
+     * @param held whether self-preservation is active, which responses report
      */
     LookupQuery(ServiceKey service, Object how, boolean held) {
         this.service = service;
@@ -28,7 +27,7 @@ final class LookupQuery {
         return service;
     }
 
-    /** Returns the same question for when the end of leases is held back, or is not. */
+    /** Returns this query for the given state of self-preservation. */
     LookupQuery held(boolean now) {
         return now == held ? this : new LookupQuery(service, how, now);
     }

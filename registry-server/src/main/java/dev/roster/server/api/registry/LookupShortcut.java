@@ -19,9 +19,8 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers requests about a service that were asked before, word for word, from the bytes that were prepared then, as long as
- * they are true. What a request of such words means was found out by the handler; whatever else a request asks for is left to
- * it.
+ * Fast path for repeated, identical lookups, served from prepared bytes while those are valid. The handler parses a
+ * request the first time, and serves everything else.
  */
 @Component
 final class LookupShortcut implements Shortcut {
@@ -35,7 +34,7 @@ final class LookupShortcut implements Shortcut {
     private final PreparedResponses answers;
     private final ExpiryNotice expiry;
     private final ReadFence fence;
-    /** What requests ask, when the end of leases is not held back. */
+    /** The queries of known requests, with self-preservation inactive. */
     private final KnownRequests<LookupQuery> known = new KnownRequests<>();
 
     LookupShortcut(PreparedResponses answers, ExpiryNotice expiry, ReadFence fence) {
@@ -44,7 +43,7 @@ final class LookupShortcut implements Shortcut {
         this.expiry = expiry;
     }
 
-    /** Remembers what a request means that was answered with a prepared answer. */
+    /** Records the query of a request that got a prepared response. */
     void remember(HttpServletRequest request, LookupQuery question) {
         known.remember(request, question.held(false));
     }
@@ -60,7 +59,7 @@ final class LookupShortcut implements Shortcut {
         PreparedResponse answer = answers.find(caller, meant.meaning().held(expiry.isHeldBack()));
         String seen = request.header(HttpHeaders.IF_NONE_MATCH);
         boolean isKnown = answer != null && ResponseFormat.isKnown(answer, seen);
-        // There are more ways to name a tag than one.
+        // Leave other forms of If-None-Match to the handler.
         return answer == null || (seen != null && !isKnown)
                 ? null
                 : answer(meant.pattern(), answer, isKnown, request.header(HttpHeaders.ACCEPT_ENCODING));

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The hosts of a namespace that are being worked on. */
+/** Manages the maintenance mode of hosts in a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/maintenance")
 final class MaintenanceController {
@@ -70,7 +70,7 @@ final class MaintenanceController {
                         .filter(Objects::nonNull).toList(), null));
     }
 
-    /** A request of its own, so that the audit log tells of no maintenance that never began. */
+    /** A separate endpoint, so that the audit log does not record a maintenance that never began. */
     @GetMapping("/{host}/preview")
     @RequiresRole(Role.EDITOR)
     @Heavy

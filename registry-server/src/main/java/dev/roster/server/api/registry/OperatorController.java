@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What operators decide about instances. */
+/** Operator overrides and bulk actions on instances. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class OperatorController {

@@ -15,7 +15,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/** Answers requests about a service with prepared bytes, at once or as soon as the caller has not seen them yet. */
+/** Serves lookups from prepared bytes: immediately, or by long poll once they differ from the caller's copy. */
 @Component
 final class PolledResponses {
     private final PreparedResponses answers;
@@ -33,19 +33,19 @@ final class PolledResponses {
         this.clock = clock;
     }
 
-    /** Finds an answer. */
+    /** Computes a response. */
     @FunctionalInterface
     interface Reader {
 
-        /** Reads what is there, when the end of leases is held back or not. */
+        /** Reads the current state, given whether self-preservation is active. */
         Fresh read(boolean held);
     }
 
     /**
-     * Answers a request.
+     * Returns the response to a request.
      *
-     * @param how what the answer depends on besides the service
-     * @param patience for how long to wait when the caller has the answer already, by its If-None-Match
+     * @param how what the response depends on besides the service
+     * @param patience how long to wait if If-None-Match shows that the caller has the current response
      */
     ResponseEntity<byte[]> answer(Caller caller, ServiceKey service, Object how, Duration patience,
             HttpServletRequest request, Reader reader) {

@@ -10,12 +10,12 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer in the bytes that go out, shared by all who get it. It is true from the revision that it was made at to the last
- * one of which that is known. May be used by any thread.
+ * An encoded response, shared by all requests that get it. It is valid from the revision at which it was encoded to the
+ * last one at which it was confirmed. Thread-safe.
  */
 final class PreparedResponse {
 
-    /** What compression is not worth its while for: it fits into a packet or two. */
+    /** Smaller responses fit into a packet or two, and are not worth compressing. */
     private static final int MIN_COMPRESSED_BYTES = 2048;
 
     private final String tag;
@@ -26,9 +26,9 @@ final class PreparedResponse {
     private final AtomicReference<byte[]> compressed = new AtomicReference<>();
 
     /**
-     * Makes it.
+     * Creates a response.
      *
-     * @param changesAt when it ceases to be true although nothing is changed, null if it does not
+     * @param changesAt when it expires even without a change, null if it does not
      */
     PreparedResponse(String tag, long madeAt, @Nullable Instant changesAt, byte[] json) {
         this.tag = tag;
@@ -38,7 +38,7 @@ final class PreparedResponse {
         this.trueAt = new AtomicLong(madeAt);
     }
 
-    /** Returns its weak entity tag: the revision in the answer may be an earlier one than that at which it is still true. */
+    /** Returns its weak entity tag: the revision in the body may be older than the last at which it is valid. */
     String tag() {
         return tag;
     }
@@ -52,12 +52,12 @@ final class PreparedResponse {
         return changesAt;
     }
 
-    /** Returns the last revision at which it is known to be true. */
+    /** Returns the last revision at which it is known to be valid. */
     long trueAt() {
         return trueAt.get();
     }
 
-    /** Notes that it is true at a revision, and at all since it was made. */
+    /** Records that it has stayed valid up to a revision. */
     void isTrueAt(long revision) {
         trueAt.accumulateAndGet(revision, Math::max);
     }
@@ -71,19 +71,19 @@ final class PreparedResponse {
         return json.length >= MIN_COMPRESSED_BYTES;
     }
 
-    /** Returns it as RFC 1952 has it; made when it is asked for the first time. */
+    /** Returns the gzip encoding (RFC 1952), computed on first use. */
     byte[] gzip() {
         byte[] known = compressed.get();
         if (known != null) {
             return known;
         }
-        // Two who come at once may both make it; they make the same.
+        // A benign race: concurrent callers compute the same bytes.
         byte[] made = compress(json);
         compressed.set(made);
         return made;
     }
 
-    /** Returns what it takes of memory, with a compressed form, which is a tenth at most of what is as regular as this. */
+    /** Returns its memory use, including the compressed form: at most a tenth, for JSON this repetitive. */
     int weight() {
         return json.length + json.length / 8;
     }

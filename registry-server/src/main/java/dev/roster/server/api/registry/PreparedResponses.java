@@ -16,19 +16,18 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Keeps answers about services in the bytes that go out. An answer is encoded when it is asked for and the service is not as it
- * was, once for all who ask at that time; whoever asks afterwards shares the bytes, for the price of a look at what was changed
- * since. May be used by any thread.
+ * Caches encoded responses about services. A response is encoded on demand after the service has changed, once for all
+ * concurrent requests; later requests share the bytes, at the cost of checking for changes since. Thread-safe.
  */
 @Component
 final class PreparedResponses {
 
-    /** Most bytes of answers that are kept: those of 100,000 instances, twice. Beyond them rarely used ones are dropped. */
+    /** Cache size in bytes: twice the responses for 100,000 instances. Beyond that, rarely used ones are evicted. */
     private static final long MAX_BYTES = 64L * 1024 * 1024;
 
     /**
-     * After how many revisions an answer is encoded anew although the service is as it was: whoever follows the service from the
-     * revision in the answer must find what was changed since, of which 200,000 revisions are kept.
+     * Revisions after which a response is re-encoded even if the service is unchanged: a watch must be able to start at
+     * the revision in the response, and only 200,000 revisions are retained.
      */
     private static final long MAX_AGE = 10_000;
 
@@ -54,19 +53,17 @@ final class PreparedResponses {
     }
 
     /**
-     * An answer that is not encoded yet.
+     * A response that is not encoded yet.
      *
-     * @param revision the revision that it shows
-     * @param tag what tells this state from others
-     * @param changesAt when it ceases to be true although nothing is changed, null if it does not
-     * @param body the record
+     * @param tag identifies this state
+     * @param changesAt when it expires even without a change, null if it does not
      */
     record Fresh(long revision, String tag, @Nullable Instant changesAt, Object body) {}
 
     /**
-     * Returns an answer that is true now.
+     * Returns a currently valid response.
      *
-     * @param read finds the answer; asked only if there is none that is still true. What it throws is thrown
+     * @param read computes the response if no valid one is cached; its exceptions propagate
      */
     PreparedResponse get(Caller caller, LookupQuery question, Supplier<Fresh> read) {
         PreparedResponse known = find(caller, question);
@@ -75,7 +72,7 @@ final class PreparedResponses {
                 : answers.asMap().compute(question, (_, present) -> renewed(caller, question, present, read));
     }
 
-    /** Returns an answer that is there and true now, null if there is none. */
+    /** Returns the cached response if it is still valid, else null. */
     @Nullable
     PreparedResponse find(Caller caller, LookupQuery question) {
         PreparedResponse known = answers.getIfPresent(question);
@@ -86,7 +83,7 @@ final class PreparedResponses {
         return known;
     }
 
-    /** Called for one request at a time; those that waited meanwhile find what it has made. */
+    /** Runs for one request at a time; those that waited meanwhile reuse its result. */
     private PreparedResponse renewed(Caller caller, LookupQuery question, @Nullable PreparedResponse present,
             Supplier<Fresh> read) {
         if (present != null && isTrue(caller, question, present)) {

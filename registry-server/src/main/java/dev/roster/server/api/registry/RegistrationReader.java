@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a registration of what was sent: fills in defaults and names what is missing. */
+/** Converts a request to a registration: fills in defaults and reports missing fields. */
 final class RegistrationReader {
     private RegistrationReader() {}
 

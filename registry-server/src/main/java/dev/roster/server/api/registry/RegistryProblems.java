@@ -15,7 +15,7 @@ import dev.roster.server.registry.RegistryException.TooManyHostsException;
 import dev.roster.server.registry.ServiceCatalog;
 import org.springframework.stereotype.Component;
 
-/** What refusals of the registry look like to callers. */
+/** Maps registry exceptions to problem responses. */
 @Component
 final class RegistryProblems implements ProblemMapping<RegistryException> {
     @Override

@@ -6,19 +6,19 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What headers of a request say about the form of a prepared answer (RFC 9110, sections 12.5.3 and 13.1.2). */
+/** Evaluates the request headers that select the form of a prepared response (RFC 9110, sections 12.5.3 and 13.1.2). */
 final class ResponseFormat {
     private static final Pattern GZIP = Pattern.compile("gzip(\\s*;\\s*q=(1(\\.0*)?|0?\\.[0-9]*[1-9][0-9]*))?",
             Pattern.CASE_INSENSITIVE);
 
     private ResponseFormat() {}
 
-    /** Tells whether the caller has the answer already. */
+    /** Returns whether the caller already has the response. */
     static boolean isKnown(PreparedResponse answer, @Nullable String ifNoneMatch) {
         return EntityTags.isNamed(ifNoneMatch, answer.tag());
     }
 
-    /** Tells whether the answer is to be sent compressed. */
+    /** Returns whether to send the response compressed. */
     static boolean isCompressed(PreparedResponse answer, @Nullable String acceptEncoding) {
         return answer.isCompressible() && isAny(acceptEncoding, one -> GZIP.matcher(one).matches());
     }

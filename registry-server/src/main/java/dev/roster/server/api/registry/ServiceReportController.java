@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Which services need somebody, and why. */
+/** The service health report: which services need attention, and why. */
 @RestController
 final class ServiceReportController {
     private final HealthSurvey survey;
@@ -109,7 +109,7 @@ final class ServiceReportController {
         return new Cursor(found.revision(), (kind == null ? "" : kind.name()) + ' ' + last.name()).encode();
     }
 
-    /** The list is not pinned to the revision of the cursor: it goes on behind the same place. */
+    /** The list is not pinned to the cursor's revision: it resumes after the same position. */
     private static @Nullable Position position(@Nullable Cursor cursor) {
         if (cursor == null) {
             return null;

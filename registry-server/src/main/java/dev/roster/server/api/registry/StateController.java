@@ -37,12 +37,11 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How an instance comes into the traffic and leaves it. */
+/** Changes the status of an instance, and drains it. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/services/{service}/instances/{id}")
 final class StateController {
 
-    /** For how long a drain waits that does not say. */
     private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
 
     private final InstanceStates states;

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who follows a service, whether or not it exists yet. */
+/** Lists the subscribers of a service, whether or not it exists yet. */
 @RestController
 final class SubscriberController {
     private static final int DEFAULT_LIMIT = 100;

@@ -9,7 +9,7 @@ import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
 import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import dev.roster.server.subscriber.SubscriberName;
 
-/** Who follows a service, as records of the API. */
+/** Maps the subscribers of a service to API records. */
 final class SubscriberRecords {
     private SubscriberRecords() {}
 
@@ -28,7 +28,7 @@ final class SubscriberRecords {
                 late.unheard().stream().sorted().toList());
     }
 
-    /** The id of the stream is left out: it is for its reader alone. */
+    /** Omits the stream id, which only its reader may know. */
     private static dev.roster.api.registry.Subscriber subscriber(Subscriber one) {
         SubscriberName name = one.name();
         return new dev.roster.api.registry.Subscriber(name == null ? null : name.value(), one.watch().member(),

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Applications that call by themselves. */
+/** Manages application identities and their tokens. */
 @RestController
 final class ApplicationController {
     private static final String ALL = "/api/v1/namespaces/{namespace}/applications";
@@ -85,7 +85,7 @@ final class ApplicationController {
                 Boolean.TRUE.equals(request.secrets()), request.renewableFor()), response);
     }
 
-    /** The one exception to the rule that no token makes one that lives longer. */
+    /** The only exception to the rule that a token cannot issue one that outlives it. */
     @PostMapping("/api/v1/tokens/current/renewal")
     @RequiresRole(Role.NONE)
     @Audited("token.renew")

@@ -38,12 +38,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who may do what in a namespace. */
+/** Manages the grants of a namespace. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class GrantController {
 
-    /** Most holders that one report names. */
+    /** Maximum grantees listed in one report. */
     private static final int MAX_REPORTED = 1000;
 
     private final Grants grants;

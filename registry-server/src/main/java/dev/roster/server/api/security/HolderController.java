@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What somebody may do, wherever that is. */
+/** Lists the grants of a grantee in all namespaces. */
 @RestController
 final class HolderController {
     private final Grants grants;

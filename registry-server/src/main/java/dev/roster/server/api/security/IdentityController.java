@@ -8,11 +8,11 @@ import dev.roster.server.web.RequiresRole;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells callers who the server takes them for. */
+/** Returns the caller's authenticated identity and rights. */
 @RestController
 final class IdentityController {
 
-    /** Clients say with everything that they read how fresh it must be; who calls is known before. */
+    /** Accepts and ignores the read options that clients send with every read: the caller is already known. */
     @GetMapping("/api/v1/identity")
     @RequiresRole(Role.NONE)
     Identity identity(Caller caller, ReadOptions options) {

@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tokens. */
+/** Issues, lists, narrows and revokes tokens. */
 @RestController
 @RequestMapping("/api/v1/tokens")
 final class TokenController {
@@ -83,7 +83,7 @@ final class TokenController {
         RevisionHeader.set(response, tokens.revoke(caller, id));
     }
 
-    /** Takes away what the token was not used for. */
+    /** Removes the rights that the token has not used. */
     @PostMapping("/{token}/narrowing")
     @RequiresRole(Role.NONE)
     @Audited("token.narrow")

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Users. */
+/** Manages users. */
 @RestController
 @RequestMapping("/api/v1/users")
 final class UserController {
@@ -46,7 +46,7 @@ final class UserController {
         return WireSecurity.page(slice, WireSecurity::user);
     }
 
-    /** Any role, since everybody may change the own password; {@link Users} decides. */
+    /** Needs no role, since all users may change their own password; {@link Users} checks access. */
     @PutMapping("/{user}")
     @RequiresRole(Role.NONE)
     @Audited("user.put")

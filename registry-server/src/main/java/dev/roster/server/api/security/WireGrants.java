@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Translates grants between the records of the wire and those of the feature. */
+/** Maps grants between API records and the security feature. */
 final class WireGrants {
 
     private WireGrants() {}
@@ -32,7 +32,7 @@ final class WireGrants {
                 granted.revision());
     }
 
-    /** Reads grants, and names what is wrong with one by its place in the list. */
+    /** Reads grants, and reports an error with its index in the list. */
     static List<dev.roster.server.security.Grant> read(String field, @Nullable List<Grant> sent) {
         List<dev.roster.server.security.Grant> grants = new ArrayList<>();
         for (Grant grant : sent == null ? List.<Grant>of() : sent) {
@@ -89,7 +89,7 @@ final class WireGrants {
         };
     }
 
-    /** Returns a role as answers have it, null for {@link Role#NONE}, which older programs do not know. */
+    /** Returns a role for a response; null for {@link Role#NONE}, which older programs do not know. */
     static dev.roster.api.security.@Nullable Role orNull(Role role) {
         return role == Role.NONE ? null : WireSecurity.role(role);
     }

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between the records of the wire and those of the feature, field by field. */
+/** Maps between API records and the security feature. */
 final class WireSecurity {
     private WireSecurity() {}
 
@@ -63,10 +63,10 @@ final class WireSecurity {
     }
 
     /**
-     * Reads a right to read secrets, null if nothing is said of it.
+     * Reads the right to read secrets, null if unspecified.
      *
-     * @param everywhere whether it is of all namespaces
-     * @param namespaces of which it is otherwise
+     * @param everywhere whether it applies to all namespaces
+     * @param namespaces where it applies otherwise
      */
     static @Nullable SecretsRight secrets(@Nullable Boolean everywhere,
             @Nullable List<String> namespaces) {

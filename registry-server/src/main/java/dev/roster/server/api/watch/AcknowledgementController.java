@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What readers of streams have taken in. Any member takes it, whichever serves the stream. */
+/** Receives the acknowledgements of stream readers. Any member accepts them, whichever serves the stream. */
 @RestController
 final class AcknowledgementController {
     private final ClusterSubscribers audience;

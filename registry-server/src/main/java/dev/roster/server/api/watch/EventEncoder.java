@@ -40,17 +40,19 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes events of a stream (HTML Living Standard, section 9.2: server-sent events) in UTF-8. When thousands follow the same
- * service or item, its change is written once and they share the bytes, also while they wait to be sent. May be used by any
- * thread.
+ * Encodes server-sent events (HTML Living Standard, section 9.2) in UTF-8. When thousands of streams watch the same
+ * service or item, its change is encoded once and they share the bytes, also while queued. Thread-safe.
  */
 @Component
 final class EventEncoder {
 
-    /** Most bytes of changes that are kept for others who have the same: those of a second or two in a large cluster. */
+    /** Size of the cache of encoded changes: a second or two of changes in a large cluster. */
     private static final long MAX_KEPT_BYTES = 16L * 1024 * 1024;
 
-    /** Most bytes of the keys of a change, whose values the size of a command bounds. Spelled out, they still fit a line of the client. */
+    /**
+     * Maximum bytes of keys in one change; the command size bounds the values. Escaped, they still fit the client's
+     * line limit.
+     */
     private static final long MAX_KEY_BYTES = 8L * 1024 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger(EventEncoder.class);
@@ -74,8 +76,8 @@ final class EventEncoder {
     private final ConfigSecrets secrets;
 
     /**
-     * Tells changes apart: what was changed, when, and how secrets are shown says how it is then, but for whom gray releases
-     * choose.
+     * Cache key of a change. What changed, the revision and the form of secrets determine the event; the item versions
+     * are needed because gray releases vary them by client.
      */
     private record Content(long revision, List<ServiceKey> services, List<InstanceKey> instances,
             List<ItemVersion> items, List<SecretForm> forms, List<KeyName> keys, @Nullable Integer keysOmitted) {
@@ -121,7 +123,7 @@ final class EventEncoder {
                 : change(change, access, null);
     }
 
-    /** Streams are told one after another, and are given the very same change: most need not look into the cache. */
+    /** Streams are notified in sequence with the same change object, so most can skip the cache lookup. */
     @SuppressWarnings("ReferenceEquality")
     private byte[] sameForAll(Change change, SecretsAccess access) {
         Written before = last;
@@ -173,7 +175,7 @@ final class EventEncoder {
                 key.id().value(), instance);
     }
 
-    /** A stream that has begun cannot say that a secret does not decrypt: its reader gets a mask, and the log says why. */
+    /** A started stream cannot report a decryption failure: its reader gets a mask, and the cause is logged. */
     private Release shown(Release release, SecretsAccess access) {
         try {
             return secrets.show(release, access.form(release));
@@ -195,7 +197,7 @@ final class EventEncoder {
                 release == null ? null : ConfigRecords.item(shown.apply(release)));
     }
 
-    /** JSON has no line ends within it, so its one line is the data of the event. */
+    /** The JSON contains no line breaks, so it fits a single data line. */
     private byte[] event(String name, long revision, Object record) {
         byte[] data = json.writeValueAsBytes(record);
         byte[] head = ("id: " + revision + "\nevent: " + name + "\ndata: ").getBytes(StandardCharsets.UTF_8);

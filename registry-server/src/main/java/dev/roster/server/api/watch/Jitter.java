@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Spreads a change of configuration over time, so that thousands of applications do not take it in, and report, at the same
- * moment. A reader is told after a random time within a window that grows with the number of streams: none for as many as a
- * member tells within some tens of milliseconds anyway, beyond them as many a second as it takes reports. May be used by any
- * thread.
+ * Spreads a configuration change over time, so that thousands of applications do not apply and report it at the same
+ * moment. Each reader is notified after a random delay, within a window that grows with the number of streams: zero for
+ * as many as a member notifies in some tens of milliseconds anyway, then at the rate at which it accepts reports.
+ * Thread-safe.
  */
 final class Jitter {
 
-    /** Streams that are told at once. */
+    /** Streams that are notified without delay. */
     static final int AT_ONCE = 1000;
 
-    /** Streams beyond them that are told in a second. */
+    /** Further streams notified per second. */
     static final int PER_SECOND = 5000;
 
     private static final long NANOS_EACH = Duration.ofSeconds(1).toNanos() / PER_SECOND;
@@ -23,23 +23,23 @@ final class Jitter {
     private final RandomGenerator random;
 
     /**
-     * Makes it.
+     * Creates the jitter.
      *
-     * @param longest longest window, however many streams there are; 0 tells everybody at once
-     * @param random safe for use by several threads
+     * @param longest maximum window, however many streams there are; 0 disables the delay
+     * @param random must be thread-safe
      */
     Jitter(Duration longest, RandomGenerator random) {
         this.longest = longest;
         this.random = random;
     }
 
-    /** Returns the time within which all of so many streams are told. */
+    /** Returns the window within which this many streams are notified. */
     Duration window(int streams) {
         Duration wanted = Duration.ofNanos(Math.max(0, streams - AT_ONCE) * NANOS_EACH);
         return wanted.compareTo(longest) < 0 ? wanted : longest;
     }
 
-    /** Returns when one of so many streams is told. */
+    /** Returns a random delay for one of this many streams. */
     Duration delay(int streams) {
         Duration window = window(streams);
         if (window.isZero()) {

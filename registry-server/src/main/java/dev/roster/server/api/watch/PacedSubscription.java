@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds a stream no faster than its reader reads. Keys change by the ten thousand, and the history tells them faster than any
- * connection takes them: a reader who begins at an old revision would be cut off each time, before the first byte. So when a change
- * does not fit into the stream, the subscription is closed, and another begins with that change once the stream is empty.
+ * Applies backpressure to a stream of key changes. The history yields them faster than any connection can send them, so
+ * a reader that starts at an old revision would be disconnected each time, before the first byte. Instead, when a
+ * change does not fit into the stream, the subscription is closed, and a new one resumes at that change once the stream
+ * has drained.
  */
 final class PacedSubscription implements Subscription {
     private static final Logger log = LoggerFactory.getLogger(PacedSubscription.class);
@@ -68,7 +69,10 @@ final class PacedSubscription implements Subscription {
         }
     }
 
-    /** One subscription, up to the change that does not fit. That may come before the source has returned the subscription. */
+    /**
+     * One subscription, up to the change that does not fit. That change may arrive before the source has returned the
+     * subscription.
+     */
     private final class Leg implements ChangeListener {
         private volatile @Nullable Subscription subscription;
         private volatile boolean over;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the reader of a stream may see of secrets.
  *
  * @param caller the reader
- * @param wanted how secrets are asked for, null if that is not said
+ * @param wanted the requested form of secrets, null if unspecified
  */
 record SecretsAccess(Caller caller, @Nullable SecretForm wanted) {
 
@@ -27,7 +27,7 @@ record SecretsAccess(Caller caller, @Nullable SecretForm wanted) {
         });
     }
 
-    /** Refuses a reader who asks for plain and may not read the secrets of everything that is to be followed. */
+    /** Denies a request for plain secrets unless the reader may read those of all watched items. */
     void check(WatchSelection interest) {
         if (wanted == SecretForm.PLAIN) {
             interest.items().forEach(item -> caller.requireSecrets(item.namespace()));

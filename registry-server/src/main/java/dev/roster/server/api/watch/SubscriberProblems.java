@@ -7,11 +7,11 @@ import dev.roster.server.subscriber.Subscribers.TooManyFollowedException;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/** What it looks like to callers when this member bears no further streams. */
+/** Maps the subscription limit of this member to a problem response. */
 @Component
 final class SubscriberProblems implements ProblemMapping<TooManyFollowedException> {
 
-    /** Others end now and then. */
+    /** Other streams may have ended by then. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     @Override

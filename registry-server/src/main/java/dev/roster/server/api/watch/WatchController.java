@@ -37,13 +37,13 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Begins streams. Everything that can be refused is refused before the first byte; from then on a stream can only end, and
- * its reader resume.
+ * Opens watch streams. Every rejection happens before the first byte; after that a stream can only end, and its reader
+ * resume.
  */
 @RestController
 final class WatchController {
 
-    /** The stream has no end that a time-out could wait for. */
+    /** A stream is open-ended. */
     private static final long NO_TIMEOUT = 0;
 
     /** Names the stream, for acknowledgements. */
@@ -93,7 +93,7 @@ final class WatchController {
         WatchStream stream = open(caller, access, taken);
         boolean begun = false;
         try {
-            // Before the first event is made: whoever asks who follows a service then misses nobody.
+            // Register before the first event is built, so that a list of the service's subscribers misses no reader.
             Subscribers.Connection subscriber = subscribers.connect(caller, name, interest.services(),
                     since == null ? 0 : since);
             stream.atEnd(() -> {
@@ -122,7 +122,7 @@ final class WatchController {
         }
     }
 
-    /** Lets events come, and returns the revision at which they begin. */
+    /** Starts the events, and returns the revision at which they begin. */
     private long begin(WatchStream stream, SecretsAccess access, WatchSelection interest, @Nullable Long since,
             long revision) {
         Caller caller = access.caller();
@@ -155,7 +155,7 @@ final class WatchController {
         response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Cache-Control", "no-store");
-        // Tells reverse proxies that hold answers back (nginx) to pass each event on at once.
+        // Makes buffering reverse proxies (nginx) forward each event immediately.
         response.setHeader("X-Accel-Buffering", "no");
         response.flushBuffer();
         AsyncContext context = request.startAsync();

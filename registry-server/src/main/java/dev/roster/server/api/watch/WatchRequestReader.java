@@ -26,16 +26,16 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Makes an interest of what was sent, and names what is wrong with it by its path. */
+/** Converts a watch request to a selection, and reports errors with their field path. */
 final class WatchRequestReader {
 
-    /** What an instance takes in a snapshot, about, beside its metadata. */
+    /** Approximate size of an instance in a snapshot, excluding its metadata. */
     private static final int BYTES_PER_INSTANCE = 300;
 
     private WatchRequestReader() {}
 
     /**
-     * Reads what is wanted.
+     * Reads what to watch.
      *
      * @param address where the request comes from
      */
@@ -76,7 +76,7 @@ final class WatchRequestReader {
         return name == null ? null : new SubscriberName(name);
     }
 
-    /** Refuses a snapshot that would take too much memory at once. */
+    /** Rejects a snapshot that would take too much memory at once. */
     static void checkSize(Snapshot snapshot, long maxBytes) {
         long bytes = 0;
         for (ItemStatus status : snapshot.items()) {

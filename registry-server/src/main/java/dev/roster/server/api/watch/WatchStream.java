@@ -28,16 +28,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One answer that goes on for as long as its reader likes. No thread waits for it: the store's threads add events, and
- * whoever adds one, or learns that the connection takes bytes again, writes as much as the connection takes at once
- * (Servlet 6.1, non-blocking IO).
+ * One long-lived event stream. It holds no thread: the store's threads add events, and the thread that adds one, or
+ * learns that the connection is writable again, writes as much as it can without blocking (Servlet 6.1, non-blocking
+ * IO).
  *
- * <p>Changes of configuration may be {@linkplain Jitter held} for a moment; services and instances never wait, and take what is
- * held along, so that the order stays. Of an item that changes again while its change waits only the last one is sent.
+ * <p>Configuration changes may be {@linkplain Jitter delayed} briefly. Changes of services and instances are never
+ * delayed, and flush the delayed ones to keep the order. Queued changes of the same item are coalesced to the last.
  *
- * <p>Three rules keep that simple. Events wait in a bounded queue, guarded by its own monitor, under which nothing else is
- * called. Only {@link #pump} touches the response, and {@link #work} lets one thread at a time into it: others add to the
- * count, and the one inside goes round again. {@link #end} only ever asks for the end; {@link #pump} brings it about.
+ * <p>Three rules keep this simple. Events wait in a bounded queue, guarded by its own monitor, under which nothing else
+ * is called. Only {@link #pump} touches the response, and {@link #work} admits one thread at a time: others increment
+ * the count, and the one inside loops again. {@link #end} only requests the end; {@link #pump} performs it.
  */
 final class WatchStream implements ChangeListener, WriteListener, AsyncListener {
     private static final Logger log = LoggerFactory.getLogger(WatchStream.class);
@@ -52,7 +52,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private final Deque<Pending> pending = new ArrayDeque<>();
     private long pendingBytes;
 
-    /** Whether what waits is to wait until {@link #release}, though the connection would take it. Guarded by {@link #pending}. */
+    /** Whether queued events are delayed until {@link #release}. Guarded by {@link #pending}. */
     private boolean held;
 
     private final AtomicInteger work = new AtomicInteger();
@@ -63,23 +63,23 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private volatile @Nullable Runnable atEnd;
     private volatile @Nullable Connection connection;
 
-    /** Whether the connection is ready for the first byte; and, for the pump alone, what is left to do with it. */
+    /** Whether the connection is ready for the first byte. The next three fields are confined to the pump. */
     private volatile boolean open;
     private boolean unflushed;
     private boolean completed;
     private @Nullable Pending writing;
 
-    /** An event that waits. */
+    /** A queued event. */
     private static final class Pending {
         private final byte[] event;
 
-        /** What it tells of, if it tells of nothing but items; else empty. */
+        /** The items that it reports, if it reports only items; else empty. */
         private final Set<ItemKey> items;
 
-        /** Gives its memory back, when it has been sent or never will be. */
+        /** Releases its memory budget once it is sent or discarded. */
         private final Runnable gone;
 
-        /** The revision whose change of items it tells, 0 if it tells of none. */
+        /** The revision of the item change that it reports, 0 if none. */
         private final long published;
 
         Pending(byte[] event, Set<ItemKey> items, long published) {
@@ -113,17 +113,16 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         this.streams = streams;
     }
 
-    /** Returns who reads it. */
     String reader() {
         return reader;
     }
 
-    /** Sends progress as soon as it comes, so that a reader who resumes and has missed nothing knows it. */
+    /** Sends the next progress event, so that a resuming reader learns that it has missed nothing. */
     void sayHowFar() {
         progressWanted.set(true);
     }
 
-    /** Takes what the events come from. */
+    /** Sets the source of the events. */
     void follow(Subscription source) {
         subscription = source;
         if (ended.get()) {
@@ -131,7 +130,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    /** Takes what is to be done when it ends; it may be done twice. */
+    /** Sets the cleanup task; it may run twice. */
     void atEnd(Runnable task) {
         atEnd = task;
         if (ended.get()) {
@@ -139,14 +138,14 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    /** Takes what the events go to. */
+    /** Attaches the response. */
     void connect(AsyncContext context, ServletOutputStream output) {
         connection = new Connection(context, output);
         context.addListener(this);
         output.setWriteListener(this);
     }
 
-    /** Adds an event, with which those that are held go out; when too many wait, ends the stream instead. */
+    /** Adds an event, which also flushes delayed ones; ends the stream instead if the queue is full. */
     void add(byte[] event) {
         add(new Pending(event, Set.of(), 0), Duration.ZERO);
     }
@@ -170,14 +169,14 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         end();
     }
 
-    /** Called every second: ends the stream when its time is over. */
+    /** Called every second: ends the stream at its deadline. */
     void endIfOver(Instant now) {
         if (!now.isBefore(deadline)) {
             end();
         }
     }
 
-    /** Called at intervals: says how far the stream is. */
+    /** Called periodically: requests a progress event if the stream is idle. */
     void tick() {
         Subscription source = subscription;
         if (source != null && isDrained()) {
@@ -230,8 +229,8 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     }
 
     /**
-     * Adds an event, which is neither held nor ever left out, if little or nothing waits; tells whether it did. For one thread at a
-     * time.
+     * Adds an event that is never delayed or coalesced, if the queue is nearly empty; returns whether it did. For one
+     * thread at a time.
      *
      * @throws dev.roster.server.problem.ProblemException if it is large, and there is no memory for it
      */
@@ -254,13 +253,13 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         return true;
     }
 
-    /** Takes what is to be done once when all that waits has been sent, unless the stream ends before. */
+    /** Sets a task to run once when the queue has drained, unless the stream ends first. */
     void whenDrained(Runnable task) {
         whenDrained.set(task);
         pump();
     }
 
-    /** Lets out what was held. */
+    /** Sends the delayed events. */
     void release() {
         synchronized (pending) {
             held = false;
@@ -281,7 +280,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         end();
     }
 
-    /** Nothing that waits is sent: it was meant for somebody who might see it. */
+    /** Discards queued events: the reader may no longer be allowed to see them. */
     @Override
     public void onDismissed() {
         log.debug("The watch of {} ends: its reader may no longer do what it might", reader);
@@ -340,7 +339,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         return true;
     }
 
-    /** Drops what waits and tells only of items that are told of anew: the reader wants to know how they are, not how they were. */
+    /** Drops queued events that only report items which changed again: the reader needs only the latest state. */
     private void dropOutdated(Set<ItemKey> items) {
         Iterator<Pending> waiting = pending.iterator();
         while (waiting.hasNext()) {
@@ -396,7 +395,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    /** Writes while the connection takes bytes; {@link #onWritePossible} is called when it does so again. */
+    /** Writes while the connection is writable; {@link #onWritePossible} is called when it is again. */
     private void write(ServletOutputStream output) throws IOException {
         while (open && output.isReady()) {
             written();

@@ -27,15 +27,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/**
- * All streams of this member: how many there may be, one clock for their progress, and their end when the server stops.
- */
+/** All streams of this member: enforces their limits, schedules their progress events, and ends them on shutdown. */
 @Component
 final class WatchStreams implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(WatchStreams.class);
 
-    /** When to try again after too many streams; others end now and then. */
+    /** Retry delay at the stream limit; other streams may have ended by then. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private static final double NANOS = 1e9;
@@ -76,12 +74,12 @@ final class WatchStreams implements SmartLifecycle {
     }
 
     /**
-     * Makes a stream. Whoever makes it ends it if it does not come to be connected.
+     * Creates a stream. The caller must end it if it is never connected.
      *
-     * @param reader who reads it, as {@link CallerQuota#holder} says
+     * @param reader the reader, as identified by {@link CallerQuota#holder}
      * @param access what the reader may see of secrets
      * @param lifetime when it ends at the latest, from now
-     * @throws ProblemException if there are too many, or too many of this reader, or the server stops
+     * @throws ProblemException if the member or this reader has too many streams, or the server is stopping
      */
     WatchStream open(String reader, SecretsAccess access, Duration lifetime) {
         // Racing requests may exceed the limit by their number, which the server's threads bound.
@@ -109,7 +107,7 @@ final class WatchStreams implements SmartLifecycle {
         }
     }
 
-    /** Returns for how long a stream is to hold a change of configuration. */
+    /** Returns how long a stream should delay a configuration change. */
     Duration delay() {
         return jitter.delay(streams.size());
     }
@@ -129,7 +127,7 @@ final class WatchStreams implements SmartLifecycle {
         observer = next.orElse(null);
     }
 
-    /** Notes that a stream has handed the items that a revision changed to its connection. */
+    /** Records that a stream has written the item changes of a revision to its connection. */
     void sent(long revision) {
         DeliveryObserver told = observer;
         if (told != null) {
@@ -145,7 +143,7 @@ final class WatchStreams implements SmartLifecycle {
         dropped.increment();
     }
 
-    /** Lets every stream that has nothing to send say how far it is. */
+    /** Requests a progress event on every idle stream. */
     void tick() {
         streams.forEach(WatchStream::tick);
     }

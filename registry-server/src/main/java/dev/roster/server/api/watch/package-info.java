@@ -1,9 +1,9 @@
 /**
- * The stream of changes over HTTP: {@code POST /api/v1/watch}, answered by server-sent events.
+ * The stream of changes over HTTP: {@code POST /api/v1/watch}, with server-sent events as the response.
  *
- * <p>Offers {@link dev.roster.server.api.watch.WatchLimits} to the composition root. A stream that has nothing to say holds
- * no thread, and one whose reader does not keep up is cut off within a bound, so that it harms nobody else; what it has
- * missed it gets by resuming. Must not know the store, nor how a service or an item is kept.
+ * <p>Exports {@link dev.roster.server.api.watch.WatchLimits} to the composition root. An idle stream holds no thread. A
+ * slow reader is disconnected when its bounded queue is full, so that it cannot harm others, and catches up by
+ * resuming. Must not depend on the store, or on how services and items are stored.
  */
 @NullMarked
 package dev.roster.server.api.watch;

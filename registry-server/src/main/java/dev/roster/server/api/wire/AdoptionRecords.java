@@ -9,7 +9,7 @@ import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.ItemAdoption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-/** What applications make of items, as records of the API. */
+/** Maps the adoption of items by applications to API records. */
 public final class AdoptionRecords {
     private AdoptionRecords() {}
 
@@ -24,12 +24,12 @@ public final class AdoptionRecords {
                 one.failed(), example == null ? null : client(example));
     }
 
-    /** Returns what an application says of an item. */
+    /** Returns an application's report on an item. */
     public static ItemClient client(Adoption.Client client) {
         return client(client, null);
     }
 
-    /** Returns what an application says of an item, and its profiles. */
+    /** Returns an application's report on an item, with its profiles. */
     public static ItemClient client(Adoption.Client client, @Nullable List<String> profiles) {
         ItemReport report = client.report();
         return new ItemClient(client.client().value(), client.application(), report.fetched(), report.applied(),

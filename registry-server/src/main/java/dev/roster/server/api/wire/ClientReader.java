@@ -7,16 +7,16 @@ import java.net.InetAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads who asks for configuration. */
+/** Reads the identity of a configuration client. */
 public final class ClientReader {
     private ClientReader() {}
 
     /**
      * Reads a client.
      *
-     * @param sent what it says of itself, null if nothing: then no gray release chooses it
-     * @param from where its request comes from, taken for its address if it says none
-     * @throws InvalidArgumentException if it says something of another form
+     * @param sent its self-description; if null, no gray release selects it
+     * @param from the request's source address, used if the client gives none
+     * @throws InvalidArgumentException if the description is malformed
      */
     public static GrayClient client(@Nullable ConfigClient sent, String from) {
         if (sent == null) {

@@ -18,7 +18,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
-/** What configuration holds, as records of the API. */
+/** Maps configuration to API records. */
 public final class ConfigRecords {
     private ConfigRecords() {}
 
@@ -72,7 +72,7 @@ public final class ConfigRecords {
                 review == null ? null : review.at(), review == null ? null : review.comment());
     }
 
-    /** Returns what is to be said of a document that is taken all the same. */
+    /** Returns a warning about a document that is accepted nonetheless. */
     public static ConfigHint hint(DocumentError hint) {
         return new ConfigHint(hint.line(), hint.column(), hint.problem(), hint.expected());
     }

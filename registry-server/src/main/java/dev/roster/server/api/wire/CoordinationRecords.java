@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Sessions, claims, queues and counters, as records of the API. */
 public final class CoordinationRecords {
 
-    /** Most claims that a list names of each lock, election or semaphore. */
+    /** Maximum claims listed per lock, election or semaphore. */
     private static final int MAX_LISTED_CLAIMS = 5;
 
     private CoordinationRecords() {}
@@ -34,14 +34,14 @@ public final class CoordinationRecords {
         return claim(status.claim(), status.position());
     }
 
-    /** Returns all who hold something or wait for it. */
+    /** Returns all holders and waiters. */
     public static ClaimQueue queue(OrderedClaims line) {
         int limit = limit(line);
         return new ClaimQueue(line.target().namespace().value(), line.target().name().value(), line.revision(), limit,
                 limit - line.taken(), claims(line, line.claims().size()));
     }
 
-    /** Returns the same as a list shows it. */
+    /** Returns the summary for a list. */
     public static ClaimSummary summary(OrderedClaims line) {
         return new ClaimSummary(line.target().namespace().value(), line.target().name().value(), limit(line),
                 line.taken(), line.claims().size() - line.holding(), claims(line, MAX_LISTED_CLAIMS));
@@ -53,7 +53,7 @@ public final class CoordinationRecords {
                 load.capacity(), load.revision(), load.oldestOfferedAt());
     }
 
-    /** Returns what a counter says. */
+    /** Returns the value of a counter. */
     public static Counter counter(Counted counted) {
         return new Counter(counted.key().namespace().value(), counted.key().name().value(), counted.value(),
                 counted.revision());

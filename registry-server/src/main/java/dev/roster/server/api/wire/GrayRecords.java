@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Gray releases as records of the API, and what requests say of them. */
+/** Maps between gray releases and their API records. */
 public final class GrayRecords {
     private static final Duration DEFAULT_BAKE = Duration.ofMinutes(5);
 
     private GrayRecords() {}
 
-    /** Returns a gray release, with what applications make of it now. */
+    /** Returns a gray release with its current adoption. */
     public static GrayRelease release(dev.roster.server.config.gray.GrayRelease release, Count count) {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
@@ -34,7 +34,7 @@ public final class GrayRecords {
                 release.timeline().stream().map(GrayRecords::event).toList());
     }
 
-    /** Returns what applications make of a version. */
+    /** Returns the adoption counts of a version. */
     public static AdoptedVersion adopted(Count count) {
         return new AdoptedVersion(count.version(), count.clients(), count.fetched(), count.failed(),
                 count.unhealthy());

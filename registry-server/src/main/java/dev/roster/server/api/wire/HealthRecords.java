@@ -12,14 +12,14 @@ import dev.roster.server.registry.HealthIssue;
 import dev.roster.server.registry.ServiceHealth.Distribution;
 import org.jspecify.annotations.Nullable;
 
-/** What needs somebody, as records of the API. Words that both have are the same there. */
+/** Maps service health to API records. Enum constants have the same names on both sides. */
 public final class HealthRecords {
     private HealthRecords() {}
 
     /**
-     * Returns how a service is.
+     * Returns the health of a service.
      *
-     * @param subscribers how many streams follow it
+     * @param subscribers how many streams watch it
      */
     public static ServiceHealth service(dev.roster.server.registry.ServiceHealth service, int subscribers) {
         return new ServiceHealth(service.key().name().value(), need(service.need()), concern(service.concern()),
@@ -27,7 +27,7 @@ public final class HealthRecords {
                 subscribers, service.changedAt(), service.owner());
     }
 
-    /** Returns why a service is not simply well, null if it is. */
+    /** Returns the health issue of a service, null if it has none. */
     public static @Nullable ServiceConcern concern(@Nullable HealthIssue concern) {
         return concern == null
                 ? null
@@ -38,12 +38,12 @@ public final class HealthRecords {
                         concern.text());
     }
 
-    /** Returns whether a service needs somebody. */
+    /** Returns whether a service needs attention. */
     public static ServiceNeed need(HealthIssue.Need need) {
         return ServiceNeed.valueOf(need.name());
     }
 
-    /** Returns in what instances differ. */
+    /** Returns the distribution of a value over instances. */
     public static ValueCounts counts(Distribution distribution) {
         return new ValueCounts(distribution.values(),
                 distribution.most().stream().map(part -> new ValueCount(part.value(), part.instances())).toList());

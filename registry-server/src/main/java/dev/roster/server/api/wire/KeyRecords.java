@@ -19,10 +19,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the records of keys, and reads how requests name them. */
+/** Maps keys to API records, and reads keys from requests. */
 public final class KeyRecords {
 
-    /** As many bytes of a value as it has. */
+    /** A value size that means no truncation. */
     public static final int WHOLE = Integer.MAX_VALUE;
 
     private static final int LONGEST_CHARACTER_BYTES = 4;
@@ -50,19 +50,19 @@ public final class KeyRecords {
         return prefix.isEmpty() ? KeyRange.ALL : KeyRange.prefix(key(path + ".prefix", prefix));
     }
 
-    /** Names what {@link #range} has read. */
+    /** The inverse of {@link #range}. */
     public static KeyTarget target(NamespaceName namespace, KeyRange range) {
         return range.isSingleKey()
                 ? new KeyTarget(namespace.value(), text(range.from()), null)
                 : new KeyTarget(namespace.value(), null, range.equals(KeyRange.ALL) ? "" : text(range.from()));
     }
 
-    /** Spells a key. */
+    /** Formats a key. */
     public static String text(Key key) {
         return KeyText.of(key.toBytes());
     }
 
-    /** Spells a lease as etcdctl does. */
+    /** Formats a lease id as etcdctl does. */
     public static String text(LeaseId lease) {
         return HexFormat.of().toHexDigits(lease.value());
     }
@@ -96,7 +96,7 @@ public final class KeyRecords {
         return key.lease().isNone() ? null : text(key.lease());
     }
 
-    /** Cuts between characters of UTF-8, so that the beginning of a text is a text. */
+    /** Truncates at a UTF-8 character boundary, so that a prefix of valid text is valid text. */
     private static byte[] cut(byte[] value, int most) {
         if (value.length <= most) {
             return value;

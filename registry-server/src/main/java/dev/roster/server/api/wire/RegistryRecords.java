@@ -46,7 +46,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the registry holds, as records of the API. */
+/** Maps the registry to API records. */
 public final class RegistryRecords {
     private RegistryRecords() {}
 
@@ -87,7 +87,7 @@ public final class RegistryRecords {
     /**
      * Returns a service with the instances that were asked for.
      *
-     * @param expiryHeld whether very many instances of all services fell silent at once and are therefore kept
+     * @param expiryHeld whether self-preservation is active
      */
     public static ServiceInstances selected(SelectedService selected, boolean expiryHeld) {
         RegisteredService service = selected.service();
@@ -98,9 +98,9 @@ public final class RegistryRecords {
     }
 
     /**
-     * Returns where callers are to send how much.
+     * Returns the load-balancing table of a service.
      *
-     * @param expiryHeld whether very many instances of all services fell silent at once and are therefore kept
+     * @param expiryHeld whether self-preservation is active
      */
     public static LoadBalancingTable table(LoadBalancing.LoadBalancingTable table, boolean expiryHeld) {
         ServiceKey key = table.service().key();

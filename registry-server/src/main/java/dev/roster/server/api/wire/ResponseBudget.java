@@ -10,8 +10,8 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * Counts large answers and events of keys towards the memory for bodies. Each is a copy that lives for as long as its reader takes;
- * without a bound, small requests whose answers nobody reads would fill the heap. May be used by any thread.
+ * Charges large key responses and events to the memory budget for bodies. Each is a copy that lives until its reader
+ * has read it; without a limit, small requests whose responses are never read would fill the heap. Thread-safe.
  */
 @Component
 public final class ResponseBudget {
@@ -24,22 +24,22 @@ public final class ResponseBudget {
 
     private final BodyBudget bodies;
 
-    /** Makes it. */
     public ResponseBudget(BodyBudget bodies) {
         this.bodies = bodies;
     }
 
     /**
-     * Takes memory, and returns what gives it back. What is larger than a caller's half counts as that half, so that it can be sent.
+     * Reserves memory, and returns the task that releases it. A size above a caller's half of the budget counts as that
+     * half, so that it can be sent.
      *
-     * @param reader as {@link CallerQuota#holder} says
-     * @throws dev.roster.server.problem.ProblemException if there is no more
+     * @param reader as identified by {@link CallerQuota#holder}
+     * @throws dev.roster.server.problem.ProblemException if the budget is exhausted
      */
     public Runnable take(String reader, long bytes) {
         return bytes <= SMALL_BYTES ? () -> {} : bodies.take(reader, Math.min(bytes, bodies.most() / 2));
     }
 
-    /** Takes memory for keys with so many bytes of each value, until the request of this thread is over. Once for a request. */
+    /** Reserves memory for keys with truncated values, until the current request ends. Call once per request. */
     public void take(Caller caller, Stream<KeyValue> keys, int valueBytes) {
         long bytes = keys.mapToLong(key -> key.memoryBytes() - Math.max(0, key.value().size() - valueBytes)).sum();
         RequestContextHolder.currentRequestAttributes().registerDestructionCallback(ResponseBudget.class.getName(),

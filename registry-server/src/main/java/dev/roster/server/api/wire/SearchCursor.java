@@ -9,7 +9,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Cursor;
 import org.jspecify.annotations.Nullable;
-/** Where a search of documents goes on, as a cursor. */
+/** Encodes the position of a document search as a cursor. */
 public final class SearchCursor {
     private SearchCursor() {}
 

@@ -1,8 +1,8 @@
 /**
- * Turns what features hold into the records of {@code registry-api}, for all subpackages of {@code api}.
+ * Maps the objects of features to the records of {@code registry-api}, for all subpackages of {@code api}.
  *
- * <p>It is a package of its own because instances and items are shown both by their own endpoints and by the watch stream,
- * whose packages do not know one another. Knows no HTTP and decides nothing.
+ * <p>It is a package of its own because instances and items are shown both by their own endpoints and by the watch
+ * stream, whose packages do not depend on each other. Contains no HTTP and no logic.
  */
 @NullMarked
 package dev.roster.server.api.wire;
