@@ -25,7 +25,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows and changes who may do what in a namespace. */
+/** Shows and changes the grants and the quota of a namespace. */
 @Command(name = "access", description = "Shows and changes who may do what in a namespace.", footer = AccessCommand.EXAMPLE)
 final class AccessCommand {
     static final String EXAMPLE = "%nExample: bin/roster access grant shop --to=user:eve --role=editor --on=items/orders-*";
@@ -139,7 +139,7 @@ final class AccessCommand {
         return all;
     }
 
-    /** What is wrong with it is said by the server, as to everybody who asks. */
+    /** Does not validate: the server does, as for any client. */
     private static Map<String, String> described(String role, @Nullable String on) {
         if (on == null) {
             return Map.of("role", role);

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows a file that whoever may run this can read anyway, for the image, which has no other program. */
+/** Prints the admin password file, for the image, which has no other program. The caller could read it anyway. */
 @Command(name = "admin-password", description = "Says the password that this member has made up for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
 final class AdminPasswordCommand implements Callable<String> {
 

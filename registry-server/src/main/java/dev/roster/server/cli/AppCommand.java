@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes an application known to a running server, and says what to add to its configuration. */
+/** Registers an application with a running server, and prints what to add to its configuration. */
 @Command(name = "app", description = "Makes a token for an application, and says what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
 final class AppCommand implements Callable<String> {
     @Mixin
@@ -86,7 +86,7 @@ final class AppCommand implements Callable<String> {
                 namespace.equals("default") ? "" : "\n    namespace: " + namespace, target);
     }
 
-    /** For its owner alone, from the first moment. */
+    /** Creates the file with owner-only permissions from the start. */
     private static void write(Path file, String secret) throws IOException, Refused {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -42,7 +42,7 @@ final class AuditCommand {
         if (!Files.isRegularFile(file)) {
             throw new OperatorCommand.Refused("There is no file " + file + ".");
         }
-        // First the file as a whole: a damaged one is no evidence of anything.
+        // Verify the file first: a corrupt backup proves nothing.
         BackupFile.check(file);
         AuditVerdict found = AuditBackup.verify(file);
         AuditVerdict.Flaw flaw = found.flaw();

@@ -14,10 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Fetches a backup from a running server, or makes one of the data of a stopped member, checks it from end to end, and only then
- * gives it its name.
- */
+/** Takes a backup of a running server or a stopped member, verifies it, and only then moves it into place. */
 @Command(name = "backup", description = "Brings the whole state into a file: of a running server, or of a member that does not run.", footer = "%nExample: bin/roster backup monday.backup --url=https://roster.example.org:7400 --ca-file=ca.crt")
 final class BackupCommand implements Callable<String> {
     @Parameters(paramLabel = "FILE", description = "Is made.")
@@ -44,7 +41,7 @@ final class BackupCommand implements Callable<String> {
                     "--url is for a server that runs, --roster.data-dir for one that does not. Give one of them.");
         }
         Path target = file.toAbsolutePath().normalize();
-        // For its owner only, as all such files are: a backup holds what the cluster keeps secret.
+        // Owner-only, like all temporary files: a backup contains the cluster's secrets.
         Path written = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".tmp");
         try {
             if (directory == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** A storage of backups, as commands reach it by their options. Secrets are no options: others can read a command line. */
+/** The options for backup storage. Secrets are not options, since other users can read a command line. */
 final class BackupStorageOptions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -32,9 +32,9 @@ final class BackupStorageOptions {
     private @Nullable Path credentialsFile;
 
     /**
-     * Returns the backups in a place.
+     * Opens the backups at a location.
      *
-     * @param option by which the place is named
+     * @param option the option that names the location
      */
     Archive open(String option, @Nullable String place, StagingDirectory bench) throws OperatorCommand.Refused {
         if (place == null || place.isBlank()) {

@@ -184,7 +184,7 @@ final class BackupsCommand {
                 newer == 0 ? "" : "\nNewer ones that are damaged or unverified were passed over: " + newer + ".", file);
     }
 
-    /** The newest of all may be that of an empty cluster which was started where the lost one had been. So none is guessed. */
+    /** Never guesses the cluster: the newest backup may be of an empty one that replaced the lost cluster. */
     private static KeptBackup newest(List<KeptBackup> all, Archive archive, @Nullable String cluster) throws Refused {
         Map<String, KeptBackup> byCluster = new LinkedHashMap<>();
         all.stream().filter(KeptBackup::isVerified).forEach(backup -> byCluster.merge(backup.name().cluster(), backup,

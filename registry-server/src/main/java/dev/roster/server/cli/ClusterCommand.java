@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What is done to all members of a cluster. */
+/** Commands that act on all members of a cluster. */
 @Command(name = "cluster", description = "Works on all members of a running cluster.", footer = ClusterCommand.EXAMPLE)
 final class ClusterCommand {
     static final String EXAMPLE = "%nExample: bin/roster cluster upgrade --url=https://a.example.org:7400 --restart='ssh {host} sudo systemctl restart roster'";
@@ -80,9 +80,9 @@ final class ClusterCommand {
                 Objects.requireNonNullElse(steps.skipped, Set.of()),
                 duration("--timeout", steps.timeout, Duration.ofSeconds(1)),
                 duration("--settle", steps.settle, Duration.ZERO), steps.outage);
-        // Found out only at the leader, it would leave the cluster half upgraded.
+        // Check up front: failing only at the leader would leave the cluster half upgraded.
         JsonNode caller = read("/api/v1/identity", JsonNode.class);
-        // The oldest release knows no grants, and no other role than one that holds everywhere.
+        // The oldest release has no grants, only global roles.
         if (!caller.path(caller.has("grants") ? "everywhere" : "role").asString("").equals("admin")) {
             throw new Refused("Only an admin can hand leadership over, and " + caller.path("name").asString("")
                     + " is none. Give --user=… with --password-file=…, or --token-file=….");
@@ -115,7 +115,7 @@ final class ClusterCommand {
                 return duration;
             }
         } catch (IllegalArgumentException e) {
-            // Told as one that is out of range.
+            // Reported below, like a value out of range.
         }
         throw new Refused(option + "=" + value + " is no time from " + least.toSeconds()
                 + " s to a day. Give one such as 30s or 5m.");

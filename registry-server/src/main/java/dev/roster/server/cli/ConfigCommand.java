@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** Whose configuration {@link ConfigExportCommand} and {@link ConfigImportCommand} bring out and in. */
+/** The options that {@link ConfigExportCommand} and {@link ConfigImportCommand} share: server and namespace. */
 @Command(name = "config", description = "Brings the configuration of a running server out and in.", footer = ConfigExportCommand.EXAMPLE)
 final class ConfigCommand {
     @Mixin

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Brings the configuration of a namespace from a running server into a folder or a zip. */
+/** Exports the configuration of a namespace from a running server to a folder or a zip. */
 @Command(name = "export", description = "Writes all items of a namespace into an empty folder, or a zip.", footer = ConfigExportCommand.EXAMPLE)
 final class ConfigExportCommand implements Callable<String> {
     static final String EXAMPLE = "%nExample: bin/roster config export shop.zip --namespace=shop";
@@ -31,7 +31,7 @@ final class ConfigExportCommand implements Callable<String> {
     @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Write into what is there.")
     private boolean overwrite;
 
-    /** Released versions take with either action what is for the other. */
+    /** Accepted and ignored: released versions allow the import options here too. */
     @Option(names = {"--preview", "--conflict", "--source", "--format", "--encoding", "--skip-malformed",
             "--keep-extensions", "--keep-folder", "--environment", "--prefix", "--data-key", "--search-paths",
             "--label", "--comment"}, arity = "0..1", hidden = true)

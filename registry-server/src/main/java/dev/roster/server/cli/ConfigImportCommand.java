@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Brings the configuration of a namespace into a running server, from its own export or others'. */
+/** Imports configuration into a namespace of a running server, from an export of Roster or another product. */
 @Command(name = "import", description = "Brings in what 'config export' wrote, a folder or file of documents, or what others export: all of it or nothing.", footer = "%nExample: bin/roster config import nacos_config_export.zip --namespace=shop --preview")
 final class ConfigImportCommand implements Callable<String> {
     /** Enumerations are in lower case on the wire. */
@@ -43,7 +43,7 @@ final class ConfigImportCommand implements Callable<String> {
 
     private static final Pattern DOCUMENT = Pattern.compile(".+\\.(ya?ml|properties|json|toml|xml|txt)",
             Pattern.CASE_INSENSITIVE);
-    /** A bracket behind blanks, in UTF-8 or UTF-16, with a byte-order mark or without. */
+    /** A bracket after whitespace, in UTF-8 or UTF-16, with or without a byte-order mark. */
     private static final Pattern LIST = Pattern
             .compile("(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)?[\\s\u0000]*\\[");
     private static final int MAX_BLANKS = 1024;
@@ -97,15 +97,15 @@ final class ConfigImportCommand implements Callable<String> {
     @Option(names = "--comment", paramLabel = "TEXT", description = "Of the versions that are made.")
     private @Nullable String comment;
 
-    /** Released versions take with either action what is for the other. */
+    /** Accepted and ignored: released versions allow the export option here too. */
     @Option(names = "--overwrite", arity = "0..1", hidden = true)
     @Nullable
     String ofExports;
 
     /**
-     * Makes the command.
+     * Creates the command.
      *
-     * @param progress told how far it has come
+     * @param progress receives progress messages
      */
     ConfigImportCommand(ConfigCommand config, PrintStream progress) {
         this.config = config;
@@ -128,14 +128,14 @@ final class ConfigImportCommand implements Callable<String> {
             try (InputStream body = config.server.send("POST", path.toString(), archive)) {
                 answer.complete(body.readAllBytes());
             } catch (IOException | OperatorCommand.Refused | RuntimeException e) {
-                // Of another thread, which throws it to the caller.
+                // The waiting thread rethrows it.
                 answer.completeExceptionally(e);
             }
         });
         return table(JSON.readValue(await(answer, id), ConfigImportReport.class));
     }
 
-    /** Returns the parameters of the API; null is what was not said. */
+    /** Returns the API parameters; null for those not given. */
     private Map<String, @Nullable Object> told() {
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
         told.put("preview", preview);
@@ -145,7 +145,7 @@ final class ConfigImportCommand implements Callable<String> {
         told.put("encoding", encoding);
         told.put("skipMalformed", skipMalformed);
         told.put("keepExtensions", keepExtensions);
-        // Nothing is around what is in a folder that was named.
+        // The archive of a folder has no outer folder to strip.
         told.put("keepFolder", (keepFolder == null && Files.isDirectory(source)) ? Boolean.TRUE : keepFolder);
         told.put("environment", environment);
         told.put("prefix", prefix);
@@ -180,7 +180,7 @@ final class ConfigImportCommand implements Callable<String> {
         }
     }
 
-    /** Behind a load balancer another member may be asked, which knows nothing of it. */
+    /** Behind a load balancer the request may reach another member, which does not know the import. */
     private String progress(String id) throws IOException {
         try (InputStream body = config.server.get("/api/v1/config-imports/" + id)) {
             ConfigImportRun run = JSON.readValue(body.readAllBytes(), ConfigImportRun.class);
@@ -209,7 +209,7 @@ final class ConfigImportCommand implements Callable<String> {
         return isDocument(source, bytes) ? FolderArchive.pack(source, bytes) : bytes;
     }
 
-    /** Tells whether a file is one document, which only its name can say: the JSON of Consul is a list. */
+    /** Returns whether a file is a single document, by its name; a JSON list is a Consul export instead. */
     private static boolean isDocument(Path source, byte[] bytes) {
         String name = String.valueOf(source.getFileName());
         boolean zip = bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K';

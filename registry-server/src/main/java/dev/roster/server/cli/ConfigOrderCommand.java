@@ -89,7 +89,7 @@ final class ConfigOrderCommand implements Callable<String> {
         return items;
     }
 
-    /** Only a profile that is known tells {@code orders-prod} from {@code orders-api}. */
+    /** Only the known profiles distinguish {@code orders-prod} from {@code orders-api}. */
     private List<String> applicationsOf(List<String> items, List<String> shared) {
         String known = Stream
                 .concat(shared.stream(), Stream.ofNullable(profiles).flatMap(list -> Stream.of(list.split(","))))

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Instances by Consul's catalog. Copies have no checks, and nodes of their own: an agent removes from its node what it does not know. */
+/**
+ * Accesses instances through Consul's catalog. Copies have no checks, and are on nodes of their own, since an agent
+ * removes unknown services from its node.
+ */
 record ConsulRegistry(ForeignServer server) implements ForeignRegistry {
 
     private static final Set<String> COPIED = Set.of("ID", "Service", "Tags", "Address", "Port", "Meta", "Weights");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Says whether this machine and its settings are fit for a member. Its exit codes begin behind those that all commands have. */
+/** Checks whether this machine and its settings can run a member. Its exit codes follow the common ones. */
 @Command(name = "doctor", preprocessor = DoctorCommand.Settings.class, description = {
         "Looks at settings, versions, memory, disk, clock, ports and certificates, and says what to do.",
         "Reads roster.yaml, the environment and --name=value as the server does. With credentials it also asks members.",
@@ -63,7 +63,7 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
     private final Consumer<Environment> startCheck;
     private int exitCode;
 
-    /** Takes the settings of the server out of the arguments. Their names have a dot, those of options have none. */
+    /** Extracts the server's settings from the arguments. Their names contain a dot; those of options do not. */
     static final class Settings implements IParameterPreprocessor {
         private static final Pattern SETTING = Pattern.compile("--[^=.]+\\.[^=]+=(?s:.*)");
 
@@ -77,7 +77,7 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
         }
     }
 
-    /** Takes the names of the formats. */
+    /** Validates the format name. */
     static final class Form implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
@@ -111,7 +111,7 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
         return exitCode;
     }
 
-    /** No password is tried that was not named: an old one would count as a guess. */
+    /** Never tries a default password: an outdated one would count as a failed login. */
     private @Nullable MemberAccess access() throws IOException, OperatorCommand.Refused {
         List<URI> members = new ArrayList<>();
         for (String url : urls) {

@@ -9,13 +9,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Instances by Eureka's REST API. */
+/** Accesses instances through Eureka's REST API. */
 record EurekaRegistry(ForeignServer server) implements ForeignRegistry {
 
-    /** Eureka counts heartbeats to decide on self-preservation, and expects this pace. */
+    /** Eureka counts heartbeats to decide on self-preservation, and expects this interval. */
     static final Duration RENEW_EVERY = Duration.ofSeconds(30);
 
-    /** What a server says of its own record, and not of the instance. */
+    /** Fields that describe the server's record, not the instance. */
     private static final Set<String> OF_THE_SERVER = Set.of("leaseInfo", "actionType", "lastUpdatedTimestamp",
             "lastDirtyTimestamp", "overriddenStatus", "overriddenstatus");
 
@@ -42,7 +42,7 @@ record EurekaRegistry(ForeignServer server) implements ForeignRegistry {
         server.ifPresent("DELETE", path(copy));
     }
 
-    /** One that fails must not let those behind it expire. */
+    /** One failure must not let the remaining copies expire. */
     @Override
     public void renewCopies() throws Refused {
         Refused failure = null;

@@ -19,8 +19,8 @@ import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs a folder for an import: files in the order of their paths. Hidden folders, such as {@code .git}, are left out, and hidden
- * files but those by which an export describes itself. Symbolic links are refused: they may lead anywhere.
+ * Zips a folder for an import, in path order. Skips hidden folders, such as {@code .git}, and hidden files other than
+ * export metadata. Rejects symbolic links, which may point anywhere.
  */
 final class FolderArchive {
     private static final Set<String> DESCRIPTIONS = Set.of(".roster.yml", ".metadata.yml", ".meta.yml");
@@ -52,7 +52,7 @@ final class FolderArchive {
         return bytes.toByteArray();
     }
 
-    /** Packs a single file, so that its name goes along. */
+    /** Zips a single file, to preserve its name. */
     static byte[] pack(Path file, byte[] content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {

@@ -23,24 +23,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Makes a stopped member, whose cluster has lost its majority for good, the only member of a new cluster that begins with all that
- * it had. The new state is built beside the old one, which gives its place at the end, and stays.
+ * Disaster recovery after quorum loss: makes a stopped member the only member of a new cluster that starts with all of
+ * its data. The new state is built beside the old one and swapped in at the end; the old state is kept.
  */
 @Command(name = "force-new-cluster", description = "When most members are lost for good: says what a stopped one has, and begins a new cluster with it.", footer = "%nExample: bin/roster force-new-cluster --roster.data-dir=data")
 public final class ForceNewClusterCommand implements Callable<String> {
 
-    /** What has to be said, so that nobody does this in passing. */
+    /** The required confirmation, to prevent accidental use. */
     static final String CONFIRMATION = "lose-what-only-others-had";
 
     /** Where the new state is built. */
     private static final String BUILT = "new-cluster";
 
-    /** Has the state of the old cluster afterwards. */
+    /** Where the old state is kept afterwards. */
     private static final String KEPT = "raft-before-new-cluster";
 
     /**
-     * How far revisions go on behind the last that this member knew. The others may have told clients of later ones, which must
-     * not come again for something else.
+     * Revisions skipped after this member's last one. Clients may have seen later revisions from other members, which
+     * must not be reused for different changes.
      */
     private static final long REVISIONS_AHEAD = 1_000_000;
 
@@ -50,10 +50,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
     @Option(names = "--confirm", paramLabel = CONFIRMATION, description = "Begin the new cluster; without it nothing is changed.")
     private @Nullable String confirmation;
 
-    /**
-     * Refuses a directory in which the command was ended just before its end: a server would take it for one that has lost its
-     * data.
-     */
+    /** Rejects a directory in which the command was interrupted in its last step: a server would assume data loss. */
     public static void refuseUnfinished(DataDirectory data) {
         if (isUnfinished(data.path())) {
             throw new StartRefusedException(
@@ -132,7 +129,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
         }
     }
 
-    /** The last step, which may be repeated. */
+    /** The last step; idempotent. */
     private static void putInPlace(Path data, Path built) throws IOException {
         if (Files.exists(built.resolve("member"))) {
             Files.move(built.resolve("member"), data.resolve("member"), StandardCopyOption.ATOMIC_MOVE,

@@ -10,15 +10,15 @@ import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The instances at a server. A copy has an id of its own, so that writing it never touches an instance that has moved there meanwhile,
- * and so that it is never copied back.
+ * The instances of a Eureka or Consul server. A copy has its own id, so that writing it never overwrites an instance
+ * that has migrated there meanwhile, and so that it is never copied back.
  */
 interface ForeignRegistry {
 
-    /** Ends the id of a copy. */
+    /** Suffix of a copy's id. */
     String SUFFIX = "-roster-copy";
 
-    /** Name of the metadata in which a copy has the digest of what was copied. */
+    /** Metadata key under which a copy stores the digest of its original. */
     String MARK = "roster-copy";
 
     Listing read() throws Refused;
@@ -31,10 +31,10 @@ interface ForeignRegistry {
     default void renewCopies() throws Refused {}
 
     /**
-     * What a server shows.
+     * The instances that a server lists.
      *
-     * @param entries the copies, and those of the other instances that may be called
-     * @param isBlank whether it shows no instance at all, not even one that is down
+     * @param entries the copies, and the other instances that may receive traffic
+     * @param isBlank whether it lists no instance at all, not even one that is down
      */
     record Listing(List<Entry> entries, boolean isBlank) {
 
@@ -46,9 +46,9 @@ interface ForeignRegistry {
     /**
      * An instance.
      *
-     * @param name for people; an instance and its copy have the same
-     * @param digest the same for an instance and a copy that is up to date
-     * @param copy what registers its copy; of a copy, itself
+     * @param name for display; the same for an instance and its copy
+     * @param digest the same for an instance and an up-to-date copy
+     * @param copy the registration of its copy; for a copy, its own
      */
     record Entry(String name, boolean isCopy, String digest, JsonNode copy) {}
 

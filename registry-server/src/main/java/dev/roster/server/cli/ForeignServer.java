@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A server that speaks the HTTP of Eureka or Consul: the original, or Roster at the port of that protocol. For one thread. */
+/** An HTTP client for a Eureka or Consul server, or for Roster's port of that protocol. Not thread-safe. */
 final class ForeignServer {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int NOT_FOUND = 404;
@@ -39,11 +39,11 @@ final class ForeignServer {
     private boolean timedOut;
 
     /**
-     * Makes it.
+     * Creates a client.
      *
-     * @param option that names it
+     * @param option the option that names the server
      * @param credentials a file with a token, or with user, colon and password
-     * @param patience longest wait for an answer
+     * @param patience the response timeout
      */
     ForeignServer(HttpClient client, String option, URI url, @Nullable Path credentials, Duration patience)
             throws IOException, Refused {
@@ -74,18 +74,18 @@ final class ForeignServer {
         send(method, path, JSON.writeValueAsBytes(body));
     }
 
-    /** Sends bytes; returns the answer. */
+    /** Sends bytes; returns the response. */
     JsonNode send(String method, String path, byte[] body) throws Refused {
         return read(exchange(method, path, body));
     }
 
-    /** Makes a request about something that may not be there; then the answer is a missing node. */
+    /** Sends a request for something that may not exist; a 404 yields a missing node. */
     JsonNode ifPresent(String method, String path) throws Refused {
         HttpResponse<byte[]> response = exchange(method, path, new byte[0]);
         return response.statusCode() == NOT_FOUND ? JSON.missingNode() : read(response);
     }
 
-    /** Returns the refusal of an answer that is not what the protocol has. */
+    /** Returns the error for a response that does not match the protocol. */
     Refused misunderstood() {
         return new Refused(
                 address + " does not answer in this protocol. Give " + option + " the address that its clients have.");
@@ -97,7 +97,8 @@ final class ForeignServer {
     }
 
     private HttpResponse<byte[]> exchange(String method, String path, byte[] body) throws Refused {
-        // If each write of a round waited in vain, the copies at the other server would expire. The next round begins with a read.
+        // Fail fast: if every write of a round timed out, the copies at the other server would expire. The next round
+        // begins with a read.
         if (timedOut && !method.equals("GET")) {
             throw new Refused("not sent, since " + address + " has stopped answering");
         }

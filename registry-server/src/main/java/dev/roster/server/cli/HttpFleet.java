@@ -22,14 +22,14 @@ import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The members of a cluster, each asked at its own address, and restarted by a command of the operator. */
+/** The members of a cluster, each queried at its own address and restarted by the operator's command. */
 final class HttpFleet implements RollingUpgrade.Fleet {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final String ACTUATOR = "/actuator/";
     private static final int LONGEST_ANSWER = 1 << 20;
 
-    /** Names and hosts come from a server and go into a command line: nothing in them may mean anything to a shell. */
+    /** Names and hosts come from a server and go into a command line, so they must have no shell metacharacters. */
     private static final Pattern PLAIN = Pattern.compile("[\\w:][\\w.:-]*");
 
     private final HttpClient http;
@@ -58,8 +58,8 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     }
 
     /**
-     * Returns where each member is asked: as given, else at its host among the members, with scheme and port of the one that was
-     * asked first.
+     * Returns the API address of each member: as given, else its cluster host with the scheme and port of the member
+     * that was contacted first.
      */
     static Map<String, URI> addresses(ClusterStatus cluster, URI asked, Map<String, URI> given) throws Refused {
         Map<String, URI> addresses = new HashMap<>();
@@ -93,7 +93,7 @@ final class HttpFleet implements RollingUpgrade.Fleet {
                         null, null, null);
             }
         } catch (URISyntaxException e) {
-            // As if it had none.
+            // Treated as an unknown address.
         }
         throw new Refused("The address of " + member.id() + " is not known. Start it, remove it, or give --members="
                 + member.id() + "=ADDRESS.");

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a copy in one registry of each instance that may be called in another.
+ * Mirrors the available instances of one registry into another.
  *
  * @param source null to remove all copies
- * @param place names the target for people
+ * @param place the target's display name
  */
 record InstanceMirror(@Nullable ForeignRegistry source, ForeignRegistry target, String place) implements Mirror {
 
@@ -36,7 +36,7 @@ record InstanceMirror(@Nullable ForeignRegistry source, ForeignRegistry target, 
                         () -> target.register(instance)));
             }
         });
-        // Without the right to read them, Consul says that there are none. So does a Eureka that has just started.
+        // Consul lists no instances to a token without read access. Nor does a Eureka that has just started.
         if (shown.isBlank() && copies.keySet().retainAll(moved)) {
             steps.add(new Step("keep the copies at " + place + ": the other server shows no instances at all. "
                     + "Check the rights of its token; if it is really empty, run with --remove", null));

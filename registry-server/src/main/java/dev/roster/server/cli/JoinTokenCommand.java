@@ -24,7 +24,7 @@ final class JoinTokenCommand implements Callable<String> {
         this.random = random;
     }
 
-    /** Says nothing of the token. */
+    /** Never prints the token. */
     @Override
     public String call() throws IOException, OperatorCommand.Refused {
         JoinToken token = JoinToken.random(random);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Copies keys of Consul with their flags. Each write compares the index that was read, so none replaces what it has not seen. Keys that a
- * session holds on either side are left alone: a lock means nothing at another server.
+ * Copies keys of Consul with their flags. Each write is a check-and-set on the index that was read, so none overwrites
+ * a concurrent change. Keys that a session holds on either side are left alone: a lock means nothing at another server.
  *
  * @param overwrite whether keys with other content are replaced
  * @param delete whether keys that only the target has are deleted
@@ -29,7 +29,7 @@ record KeyMirror(ForeignServer source, ForeignServer target, String prefix, bool
     @Override
     public List<Step> plan() throws Refused {
         Map<String, Key> wanted = read(source);
-        // Without the right to read them, Consul says that there are none.
+        // Consul lists no keys to a token without read access.
         if (wanted.isEmpty()) {
             throw new Refused(source + " shows no keys that begin with '" + prefix
                     + "'. Check --from, --prefix and --from-credentials.");

@@ -27,7 +27,7 @@ final class MasterKeyCommand implements Callable<String> {
         this.random = random;
     }
 
-    /** Says nothing of the key. */
+    /** Never prints the key. */
     @Override
     public String call() throws IOException, OperatorCommand.Refused {
         String key = MasterKeys.random(random);

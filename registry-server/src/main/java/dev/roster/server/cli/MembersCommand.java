@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows who takes part in the cluster of a running server, and changes it. */
+/** Shows and changes the members of a running cluster. */
 @Command(name = "members", description = "Says who takes part in the cluster of a running server, and changes it.", footer = MembersCommand.EXAMPLE)
 final class MembersCommand implements Callable<String> {
     static final String EXAMPLE = "%nExample: bin/roster members --url=http://10.0.0.1:7400 --user=ann --password-file=ann.txt";
@@ -50,7 +50,7 @@ final class MembersCommand implements Callable<String> {
         return table(server.call("PUT", "/api/v1/cluster/leader", JSON.writeValueAsString(new MemberRequest(member))));
     }
 
-    /** Returns what the members are then. */
+    /** Formats the members in a response as a table. */
     private static String table(InputStream answer) throws IOException {
         ClusterStatus status;
         try (answer) {
@@ -64,7 +64,6 @@ final class MembersCommand implements Callable<String> {
         return status.dataVersion() == null ? members : members + "\ndata version " + status.dataVersion();
     }
 
-    /** Returns the newest data version that a member knows, and the version of its program if it says that. */
     private static String trouble(ClusterStatus.Member member) {
         if (!member.reachable()) {
             return "not reachable";

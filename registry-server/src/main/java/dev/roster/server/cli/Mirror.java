@@ -4,7 +4,7 @@ import dev.roster.server.cli.OperatorCommand.Refused;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one server show what another has. It compares the two anew each time, so it can be stopped and started at any moment. */
+/** Synchronizes one server from another. Each round compares both from scratch, so it can be restarted at any time. */
 interface Mirror {
 
     /** Reads both, and returns what is to be done. Changes nothing. */
@@ -16,7 +16,7 @@ interface Mirror {
     /**
      * A difference between the two.
      *
-     * @param text for people
+     * @param text for display
      * @param change null if the difference is left as it is
      */
     record Step(String text, @Nullable Change change) {}

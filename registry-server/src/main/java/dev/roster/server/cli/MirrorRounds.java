@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Runs mirrors, once or again and again, and tells what they do. What fails does not hold up the rest. For one thread. */
+/** Runs mirrors, once or repeatedly, and reports their steps. A failure does not block the rest. Not thread-safe. */
 final class MirrorRounds {
     private final List<Mirror> mirrors;
     private final Consumer<String> out;
@@ -17,7 +17,7 @@ final class MirrorRounds {
     private Set<String> toldBefore = Set.of();
     private Set<String> told = new HashSet<>();
 
-    /** How the steps of a round have ended. */
+    /** The outcome counts of a round. */
     record Tally(int changed, int skipped, int failed) {}
 
     MirrorRounds(List<Mirror> mirrors, Consumer<String> out, LongSupplier nanos) {
@@ -36,7 +36,10 @@ final class MirrorRounds {
         return take(steps, preview);
     }
 
-    /** Runs a further round. While a server is away, the copies of its instances stay, as in the caches of its own clients. */
+    /**
+     * Runs a further round. While a server is unreachable, the copies of its instances stay, as in the caches of its
+     * own clients.
+     */
     void next() {
         toldBefore = told;
         told = new HashSet<>();
@@ -71,7 +74,7 @@ final class MirrorRounds {
         }
     }
 
-    /** What lasts for many rounds is told once. */
+    /** Prints a line only once if it repeats over consecutive rounds. */
     private void tell(String line) {
         if (told.add(line) && !toldBefore.contains(line)) {
             out.accept(line);

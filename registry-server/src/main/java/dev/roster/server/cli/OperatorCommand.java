@@ -31,10 +31,10 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * What the server's jar does besides serving, for {@code bin/roster} and for machines without it. Each command is a class that
- * returns what to say; {@code --help} behind it lists its options, as {@code docs/reference/commands.md} does for all.
+ * The command line of the server's jar, for {@code bin/roster} and for machines without it. Each command is a class
+ * that returns its output; {@code --help} lists its options, as {@code docs/reference/commands.md} does for all.
  *
- * <p>Exit code 0 when it is done, 1 when it can't be, 2 when it is not understood; why, and what to do, is on the error stream.
+ * <p>Exit code 0 on success, 1 on failure, 2 on a usage error; the cause and the fix go to standard error.
  */
 @Command(name = "bin/roster")
 public final class OperatorCommand {
@@ -47,7 +47,7 @@ public final class OperatorCommand {
     @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Say this.")
     boolean help;
 
-    /** Something that can't be done, with what to do about it. */
+    /** A failure of a command, with what to do about it. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -60,7 +60,9 @@ public final class OperatorCommand {
         this(out, err, _ -> {});
     }
 
-    /** @param startCheck what a server asks of its settings before it starts, for {@code doctor} to ask the same */
+    /**
+     * @param startCheck the server's startup validation of settings, which {@code doctor} repeats
+     */
     public OperatorCommand(PrintStream out, PrintStream err, Consumer<Environment> startCheck) {
         this.out = out;
         this.err = err;
@@ -69,7 +71,7 @@ public final class OperatorCommand {
 
     /** Tells whether these arguments name a command, and are not settings of the server. */
     public static boolean isNamedBy(String[] args) {
-        // Settings are told by their first character: a server that starts has no need of the library for commands.
+        // Settings are recognized by their first character, so that a starting server does not load picocli.
         return args.length > 0 && !args[0].startsWith("-")
                 && new OperatorCommand(System.out, System.err).commands().getSubcommands().containsKey(args[0]);
     }
@@ -97,7 +99,8 @@ public final class OperatorCommand {
                 .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
                 .addSubcommand(new ShrinkCommand(out)).addSubcommand(new ReadyCommand())
                 .addSubcommand(new AdminPasswordCommand())
-                // What is given is meant as it is: the last of several, '@' for itself, and a value that looks like an option.
+                // Take arguments literally: the last of several wins, '@' is not expanded, values may look like
+                // options.
                 .setAllowOptionsAsOptionParameters(true).setAllowSubcommandsAsOptionParameters(true)
                 .setOverwrittenOptionsAllowed(true).setExpandAtFiles(false)
                 .registerConverter(Boolean.class, OperatorCommand::yes)
@@ -130,7 +133,7 @@ public final class OperatorCommand {
         return ordered.toArray(String[]::new);
     }
 
-    /** Takes the words that the API takes. */
+    /** Accepts the same boolean spellings as the API. */
     private static boolean yes(String value) {
         try {
             return Boolean.TRUE.equals(DefaultConversionService.getSharedInstance().convert(value, Boolean.class));
@@ -184,14 +187,14 @@ public final class OperatorCommand {
                         " or ");
     }
 
-    /** Asks for what is most alike, if anything is. */
+    /** Returns a "did you mean" suggestion, if there is one. */
     private static String nearest(CommandLine command, String unknown) {
         String name = unknown.replaceFirst("=(?s:.*)", "");
         return new UnmatchedArgumentException(command, List.of(name)).getSuggestions().stream().findFirst()
                 .map(known -> " (did you mean '" + known + "'?)").orElse("");
     }
 
-    /** The line on top of what {@code --help} says: words first, which is where {@code bin/roster} looks for files. */
+    /** The synopsis of {@code --help}: positional arguments first, where {@code bin/roster} looks for files. */
     private static final class Usage extends Help {
         Usage(CommandSpec command, ColorScheme colors) {
             super(command, colors);

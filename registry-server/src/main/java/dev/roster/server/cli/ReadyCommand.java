@@ -17,7 +17,7 @@ import org.springframework.core.NestedExceptionUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Asks servers whether they are ready, where there is no curl: in the image, and so in the chart's test. */
+/** A readiness probe for where there is no curl: in the image, and so in the chart's test. */
 @Command(name = "ready", description = "Ends with 0 if servers know a leader, have caught up and take new data. Needs no credentials.", footer = "%nExample: bin/roster ready --url=http://10.0.0.1:7400,http://10.0.0.2:7400 --wait=60")
 final class ReadyCommand implements Callable<String> {
     private static final Duration PAUSE = Duration.ofSeconds(1);

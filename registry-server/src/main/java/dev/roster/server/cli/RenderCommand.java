@@ -169,7 +169,7 @@ final class RenderCommand implements Callable<String> {
         }
     }
 
-    /** What a drain that has waited in vain calls this process. */
+    /** The subscriber name of this process, which a timed-out drain reports. */
     private static String subscriber() {
         String host;
         try {
@@ -177,7 +177,7 @@ final class RenderCommand implements Callable<String> {
         } catch (UnknownHostException e) {
             host = "unknown";
         }
-        // Processes in containers may share both the name of the host and their number.
+        // Processes in containers may share both host name and pid.
         return "render:%.80s:%d:%x".formatted(host, ProcessHandle.current().pid(), System.nanoTime() & 0xFFFF);
     }
 }

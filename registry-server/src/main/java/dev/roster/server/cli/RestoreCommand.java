@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Gives an empty data directory a backup to begin with. Changes nothing unless the file is whole and the directory empty. */
+/** Seeds an empty data directory with a backup. Changes nothing unless the file is intact and the directory empty. */
 @Command(name = "restore", description = "Gives an empty data directory a backup to begin with.", footer = "%nExample: bin/roster restore monday.backup --roster.data-dir=data")
 final class RestoreCommand implements Callable<String> {
 

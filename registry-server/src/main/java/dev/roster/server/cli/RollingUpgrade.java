@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restarts the members of a cluster one after another, the leader last and not while it leads. A member is touched only when all
- * are well, so whatever goes wrong takes no more than one away. It asks nothing that the oldest release can't answer, and so goes
- * back as well as forth. Used once, by one thread.
+ * Restarts the members of a cluster one at a time, the leader last and after a leadership transfer. A member is
+ * restarted only when all are healthy, so a failure takes down at most one. Uses only requests that the oldest release
+ * supports, so it can also downgrade. Single use, not thread-safe.
  */
 final class RollingUpgrade {
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** A cluster that is not well to begin with is not waited for: this covers an election. */
+    /** How long to wait for a cluster that is unhealthy at the start: just enough for an election. */
     private static final Duration AT_FIRST = Duration.ofSeconds(10);
 
     private static final int HAND_OVERS = 5;
@@ -36,16 +36,16 @@ final class RollingUpgrade {
     private final Set<String> done;
     private final Map<String, Seen> seen = new HashMap<>();
 
-    /** The members as an operator reaches them, and the time that this takes. */
+    /** Access to the members, and the clock. */
     interface Fleet {
 
-        /** Asks a member how it is. */
+        /** Reads a member's status. */
         Seen look(String member) throws Refused, InterruptedException;
 
         /** Asks the leader to hand over. */
         void handOver(String leader, String successor) throws Refused, InterruptedException;
 
-        /** Has a member stopped and started again; may return before either has happened. */
+        /** Restarts a member; may return before it has stopped or started. */
         void restart(String member) throws Refused, InterruptedException;
 
         long nanoTime();
@@ -54,9 +54,9 @@ final class RollingUpgrade {
     }
 
     /**
-     * What a member says of itself.
+     * A member's reported status.
      *
-     * @param process tells one run of its program from the next
+     * @param process changes with each restart
      */
     record Seen(ClusterStatus status, boolean ready, String process) {
 
@@ -67,13 +67,14 @@ final class RollingUpgrade {
     }
 
     /**
-     * What the operator wants.
+     * The operator's options.
      *
-     * @param version that each member has to tell afterwards, null for any; who tells it already is left alone
+     * @param version the version that each member must report afterwards, null for any; members already on it are
+     *     skipped
      * @param skipped members that are left alone
-     * @param timeout until all have to be well again after a restart
-     * @param settle for how long they have to stay so before the next one
-     * @param outage whether a restart may take the majority away
+     * @param timeout how long members may take to be healthy after a restart
+     * @param settle how long they must stay healthy before the next restart
+     * @param outage whether a restart may cause a loss of quorum
      */
     record Plan(@Nullable String version, Set<String> skipped, Duration timeout, Duration settle, boolean outage) {}
 
@@ -85,7 +86,7 @@ final class RollingUpgrade {
         this.done = new LinkedHashSet<>(plan.skipped().stream().sorted().toList());
     }
 
-    /** Returns what to say at the end. */
+    /** Returns the final summary. */
     String run() throws Refused, InterruptedException {
         begin();
         int restarted = 0;
@@ -110,7 +111,7 @@ final class RollingUpgrade {
             }
         }
         try {
-            // One look alone tells neither who is behind nor who has just started.
+            // A single poll detects neither a lagging member nor one that has just restarted.
             Duration watched = plan.settle().plus(POLL);
             awaitWell(Map.of(), AT_FIRST.plus(watched), watched);
         } catch (Refused e) {
@@ -132,7 +133,7 @@ final class RollingUpgrade {
         }
     }
 
-    /** Learners first, since nobody misses them if the new program fails. The leader last, so that it changes once. */
+    /** Learners first: the quorum does not need them if the new program fails. The leader last, so it changes once. */
     private Optional<String> next() {
         return members.stream().filter(member -> !done.contains(member))
                 .min(Comparator.comparing((String member) -> member.equals(leader())).thenComparing(this::votes));
@@ -166,7 +167,7 @@ final class RollingUpgrade {
             try {
                 fleet.handOver(member, successor.get());
             } catch (Refused e) {
-                // An election may have come in between: who leads tells.
+                // An election may have intervened; the loop checks who the leader is.
                 refusal = String.valueOf(e.getMessage());
             }
             fleet.sleep(POLL);
@@ -175,10 +176,10 @@ final class RollingUpgrade {
     }
 
     /**
-     * Waits until all members have been well for a while, each in one process: one that ends soon after every start is ready in
-     * between.
+     * Waits until all members have stayed healthy for a while without restarting: a crash-looping member is ready
+     * between its crashes.
      *
-     * @param replaced processes that have to be gone, by member
+     * @param replaced processes that must be gone, by member
      */
     private void awaitWell(Map<String, String> replaced, Duration timeout, Duration settle)
             throws Refused, InterruptedException {
@@ -207,11 +208,11 @@ final class RollingUpgrade {
         }
     }
 
-    /** Refuses with the first fault that it finds. */
+    /** Fails with the first problem that it finds. */
     private void lookAtAll(Map<String, String> replaced) throws Refused, InterruptedException {
-        // Under load nobody is ever level with the leader: each has to have what anybody had at the last look.
+        // Under load no member is ever level with the leader: each must reach the highest revision of the last poll.
         long revision = seen.values().stream().mapToLong(last -> last.status().revision()).max().orElse(0);
-        // Who is away makes the others complain, so it is named before they are heard.
+        // Poll all members first, so that an unreachable one is reported before the others' complaints about it.
         List<String> restarted = new ArrayList<>();
         for (String member : members) {
             Seen now = fleet.look(member);

@@ -24,7 +24,7 @@ import org.springframework.core.NestedExceptionUtils;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** A running server, as commands reach it by their options. */
+/** The options for connecting to a running server, and its HTTP client. */
 final class ServerConnection {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int SUCCESS = 2;
@@ -59,14 +59,14 @@ final class ServerConnection {
         return call("GET", path, "");
     }
 
-    /** Makes a request with a JSON body, if it is not empty; returns what the server answers, to be closed by the caller. */
+    /** Sends a request, with a JSON body unless that is empty. The caller must close the returned response body. */
     InputStream call(String method, String path, String json) throws IOException, OperatorCommand.Refused {
         return json.isEmpty()
                 ? call(method, path, BodyPublishers.noBody(), "")
                 : call(method, path, BodyPublishers.ofString(json), "application/json");
     }
 
-    /** Makes a request with a body of bytes; returns what the server answers, to be closed by the caller. */
+    /** Sends a request with a binary body. The caller must close the returned response body. */
     InputStream send(String method, String path, byte[] body) throws IOException, OperatorCommand.Refused {
         return call(method, path, BodyPublishers.ofByteArray(body), "application/octet-stream");
     }
@@ -115,12 +115,12 @@ final class ServerConnection {
         }
     }
 
-    /** Returns a new client that trusts whom the options name. */
+    /** Returns a new client that trusts the CA file of the options. */
     HttpClient client() throws OperatorCommand.Refused {
         return client(caFile);
     }
 
-    /** Trusts the authorities in the file that was named, and no others; without one those that the JDK trusts. */
+    /** Trusts only the CAs in the file; without one, those that the JDK trusts. */
     static HttpClient client(@Nullable String caFile) throws OperatorCommand.Refused {
         HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
         if (caFile != null) {
@@ -138,7 +138,7 @@ final class ServerConnection {
         return client.build();
     }
 
-    /** Returns the value of the header that says who asks. */
+    /** Returns the value of the Authorization header. */
     String authorization() throws IOException, OperatorCommand.Refused {
         if (tokenFile != null) {
             return "Bearer " + secret(tokenFile);

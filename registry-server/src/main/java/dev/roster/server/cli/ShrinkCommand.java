@@ -22,7 +22,9 @@ import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Takes members out with their own certificate in place of an admin's password, as the chart does before their pods go. */
+/**
+ * Removes members, authenticated by their certificate instead of an admin's password; used by the chart's scale-down.
+ */
 @Command(name = "shrink", description = "Takes members out one at a time, by the members' port and certificate; the chart does so.", footer = "%nExample: bin/roster shrink --keep=a=10.0.0.1:7401 --remove=b=10.0.0.2:7401,c=10.0.0.3:7401 --certificates=tls")
 final class ShrinkCommand implements Callable<String> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -79,14 +81,14 @@ final class ShrinkCommand implements Callable<String> {
                 throw new Refused((step instanceof Step.Waits(String why) ? why : "none of " + staying + " answers")
                         + ". Those who were not removed are members still, so do not stop them.");
             }
-            // Also after a removal: the others have to hear of it.
+            // Also after a removal, so that the other members learn of it.
             Thread.sleep(PAUSE);
         }
     }
 
     private @Nullable MemberTls tls() throws Refused {
         if (ifRunning && certificates != null && !Files.exists(certificates.resolve("tls.crt"))) {
-            // Before the first installation the secret is not there. Members that run all the same will not answer.
+            // The secret does not exist before the first installation. Members that run anyway will not respond.
             return null;
         }
         try {

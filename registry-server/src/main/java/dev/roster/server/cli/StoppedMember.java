@@ -46,8 +46,8 @@ final class StoppedMember {
     /**
      * Writes a backup of all that the member had.
      *
-     * @param ahead by how many revisions the backup says to be later than it is
-     * @return whose data it is
+     * @param ahead added to the revision that the backup records
+     * @return the source of the data
      * @throws OperatorCommand.Refused if it can't be read; nothing was changed
      */
     LoneMember.Origin backUp(Path file, long ahead) throws IOException, OperatorCommand.Refused {

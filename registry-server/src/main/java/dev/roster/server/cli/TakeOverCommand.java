@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** Copies what a running Eureka or Consul has to Roster, as a client of both. */
+/** Copies the instances or keys of a running Eureka or Consul to Roster, as a client of both. */
 @Command(name = "take-over", description = "Copies what a running Eureka or Consul has, while its applications move.", footer = TakeOverCommand.EXAMPLE)
 final class TakeOverCommand {
     static final String EXAMPLE = "%nExample: bin/roster take-over eureka --from=http://eureka:8761/eureka --to=http://roster:8761/eureka --preview";

@@ -1,6 +1,6 @@
 /**
- * What the jar of the server does besides serving: the commands that {@code bin/roster} passes on. They work on a stopped
- * member's data directory, or speak to a server as any client does. No command knows the composition root.
+ * The commands of the server's jar, which {@code bin/roster} delegates to. They work on a stopped member's data
+ * directory, or call a server as any client does. No command depends on the composition root.
  */
 @NullMarked
 package dev.roster.server.cli;
