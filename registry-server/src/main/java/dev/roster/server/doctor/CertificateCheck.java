@@ -35,12 +35,12 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerSslBundle;
 
-/** Certificates, join token and master key, read by the code that reads them at a start. */
+/** Checks certificates, join token and master key, with the same code that reads them at startup. */
 final class CertificateCheck {
     private static final String CHECK = "certificate";
     private static final String USABLE = "one that the server can use";
 
-    /** Where the rule for Prometheus fires, too. */
+    /** The threshold of the Prometheus alert rule. */
     private static final Duration NOTICE = Duration.ofDays(7);
 
     private final ServerSettings settings;
@@ -81,7 +81,7 @@ final class CertificateCheck {
         } catch (StartRefusedException e) {
             return Finding.bad(CHECK, String.valueOf(e.getMessage()), USABLE, e.action());
         } catch (KeyStoreException | RuntimeException e) {
-            // Spring Boot tells of files that it cannot read in many ways.
+            // Spring Boot throws many different exceptions for unreadable files.
             return Finding.bad(CHECK, "that of " + name + " cannot be read: " + ReportText.reason(e), USABLE,
                     "Name files that the server's user may read.");
         }
@@ -168,9 +168,9 @@ final class CertificateCheck {
     }
 
     /**
-     * Judges a chain by its worst link.
+     * Rates a chain by its worst certificate.
      *
-     * @param whose what begins the sentence, such as "server.ssl has"
+     * @param whose the start of the message, such as "server.ssl has"
      */
     static Finding validity(String whose, List<X509Certificate> chain, Instant now, String renew) {
         Optional<X509Certificate> early = chain.stream().filter(link -> link.getNotBefore().toInstant().isAfter(now))

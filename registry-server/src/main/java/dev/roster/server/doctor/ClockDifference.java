@@ -5,28 +5,29 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * By how much another clock is ahead of this one; below zero, behind. The header {@code Date} tells whole seconds, and was written some
- * time between question and answer, so each answer gives two bounds. Answers spread over a second narrow them to a part of one.
+ * Bounds on how far another clock is ahead of this one; negative if behind. The {@code Date} header has whole seconds
+ * and is written between request and response, so each response gives two bounds. Responses spread over a second narrow
+ * them to a fraction of one.
  */
 record ClockDifference(Duration least, Duration most) {
 
     private static final Duration GOOD = Duration.ofSeconds(1);
 
-    /** From here on tokens end, and schedules begin, noticeably at the wrong time. */
+    /** Beyond this, tokens expire and schedules run at noticeably wrong times. */
     private static final Duration BEARABLE = Duration.ofMinutes(1);
 
     static ClockDifference of(Instant asked, Instant date, Instant answered) {
         return new ClockDifference(Duration.between(answered, date), Duration.between(asked, date.plusSeconds(1)));
     }
 
-    /** Returns what both say; the later one alone if they contradict each other, as when a clock was set. */
+    /** Returns the intersection; only the later bounds if the two are disjoint, as after a clock was set. */
     ClockDifference and(ClockDifference later) {
         Duration from = least.compareTo(later.least) > 0 ? least : later.least;
         Duration to = most.compareTo(later.most) < 0 ? most : later.most;
         return from.compareTo(to) > 0 ? later : new ClockDifference(from, to);
     }
 
-    /** Only what is certain counts: a slow answer is no wrong clock. */
+    /** Rates only the certain part of the skew: a slow response does not mean a wrong clock. */
     Finding judge(String member) {
         Duration certain = least.isPositive() ? least : most.isNegative() ? most.negated() : Duration.ZERO;
         Duration middle = least.plus(most).dividedBy(2);

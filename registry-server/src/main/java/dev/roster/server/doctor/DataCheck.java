@@ -24,10 +24,10 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The data directory and its disk. A directory that is not there yet is not made: the disk is that of the nearest one above it. */
+/** Checks the data directory and its disk. A missing directory is not created: its nearest parent's disk is checked. */
 final class DataCheck {
 
-    /** Where the rule for Prometheus fires, too. */
+    /** The threshold of the Prometheus alert rule. */
     static final long AMPLE_BYTES = 1L << 30;
 
     private static final Pattern IN_MEMORY = Pattern.compile("tmpfs|ramfs");
@@ -46,7 +46,7 @@ final class DataCheck {
         electionTimeout = settings.roster().cluster().electionTimeout();
     }
 
-    /** Tells whether a process has the directory. One that does not is kept out of it only for the instant of the question. */
+    /** Returns whether a process has locked the directory. The test holds the lock only for an instant. */
     boolean isInUse() {
         try (FileChannel file = FileChannel.open(directory.resolve(DataDirectory.LOCK_FILE), StandardOpenOption.READ);
                 FileLock lock = file.tryLock(0, Long.MAX_VALUE, true)) {
@@ -129,7 +129,9 @@ final class DataCheck {
                         + ": set roster.data-dir to a directory on a local disk.");
     }
 
-    /** @param full whether a member refuses new data for it */
+    /**
+     * @param full whether a member rejects new data for lack of space
+     */
     static Finding room(String check, String found, long bytes, boolean full) {
         return new Finding(full ? Level.BAD : bytes < AMPLE_BYTES ? Level.WARNING : Level.GOOD, check, found,
                 ReportText.size(AMPLE_BYTES) + " or more",

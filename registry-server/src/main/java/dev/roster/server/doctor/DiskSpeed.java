@@ -16,23 +16,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** Measures what every write waits for: a little is appended to a file, and synced. */
+/** Measures the latency that every write waits for: a small append and a sync. */
 final class DiskSpeed {
     private static final String CHECK = "disk-speed";
     private static final String MOVE = "put roster.data-dir on a local SSD, or keep other programs off this disk.";
 
     private static final Duration GOOD = Duration.ofMillis(10);
 
-    /** A member beside it shall not notice: 400 KiB at most, for two seconds unless the disk is very slow. */
+    /** Must not disturb a running member: at most 400 KiB, for two seconds unless the disk is very slow. */
     private static final int BYTES = 4096;
     private static final int MAX_SYNCS = 100;
     private static final int MIN_SYNCS = 3;
     private static final Duration SPAN = Duration.ofSeconds(2);
 
-    /** A disk that hangs must not keep the other findings from being told. */
+    /** A hung disk must not block the other findings. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** With syncs of this part of the election timeout, a few in a row make a leader seem dead. */
+    /** If a sync takes (election timeout / this), a few in a row make a leader seem dead. */
     private static final int PART_OF_TIMEOUT = 4;
 
     private final LongSupplier nanoTime;

@@ -16,7 +16,7 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Looks at everything, one thing after the other. What is wrong with one does not keep it from the next, but for the settings. */
+/** Runs all checks in sequence. A failed check does not stop the others, unless the settings cannot be read. */
 public final class Doctor {
     private final Machine machine;
     private final InstantSource clock;
@@ -24,7 +24,9 @@ public final class Doctor {
     private final SecureRandom random;
     private final Consumer<Environment> startCheck;
 
-    /** @param startCheck what a server asks of its settings before it starts; it throws what keeps it from starting */
+    /**
+     * @param startCheck the server's startup validation of settings; throws what would prevent a start
+     */
     public Doctor(Machine machine, InstantSource clock, LongSupplier nanoTime, SecureRandom random,
             Consumer<Environment> startCheck) {
         this.machine = machine;
@@ -35,7 +37,7 @@ public final class Doctor {
     }
 
     /**
-     * Returns what it has found.
+     * Runs the checks.
      *
      * @param environment variables and properties of the process; files and arguments are added to it
      * @param arguments settings as the server takes them: {@code --name=value}
@@ -80,7 +82,7 @@ public final class Doctor {
                 .ask(access.urls().isEmpty() ? List.of(ownUrl(settings)) : access.urls());
     }
 
-    /** With TLS by the name that the others know this member by, which is the likeliest to be in its certificate. */
+    /** With TLS, uses this member's host name in the cluster, which is the likeliest to be in its certificate. */
     private static URI ownUrl(ServerSettings settings) {
         boolean tls = Ssl.isEnabled(settings.web().ssl());
         RosterProperties.Cluster cluster = settings.roster().cluster();

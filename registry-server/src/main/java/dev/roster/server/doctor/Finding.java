@@ -3,18 +3,18 @@ package dev.roster.server.doctor;
 import java.util.Locale;
 
 /**
- * One thing that was looked at. Its texts are one line each, and hold no secret.
+ * The result of one check. Its texts are one line each, and contain no secret.
  *
- * @param check what was looked at, such as {@code disk-speed}; programs go by it
+ * @param check the name of the check, such as {@code disk-speed}; programs rely on it
  * @param found what was measured, without a full stop
  * @param expected what would be good, to be read after "expected"; empty if nothing was measured
- * @param cure what to do, in whole sentences; empty if all is well
+ * @param cure the fix, in whole sentences; empty for a good result
  */
 public record Finding(Level level, String check, String found, String expected, String cure) {
 
-    /** How it is, from the best to the worst. */
+    /** The severity, from best to worst. */
     public enum Level {
-        /** It could not be looked at, which says nothing against it. */
+        /** The check could not run, which implies no problem. */
         SKIPPED,
         /** As expected. */
         GOOD,
@@ -29,7 +29,7 @@ public record Finding(Level level, String check, String found, String expected, 
     }
 
     public Finding {
-        // Parts of them come from files, certificates and servers.
+        // The texts include input from files, certificates and servers.
         found = oneLine(found).replaceFirst("\\.$", "");
         expected = oneLine(expected);
         cure = level == Level.GOOD ? "" : oneLine(cure);
@@ -51,7 +51,7 @@ public record Finding(Level level, String check, String found, String expected, 
         return new Finding(Level.SKIPPED, check, why, "", cure);
     }
 
-    /** Returns it as people read it. */
+    /** Formats it for display. */
     String line() {
         return "%-8s %-12s %s%s.%s".formatted(level.label(), check, found,
                 expected.isEmpty() ? "" : "; expected " + expected, cure.isEmpty() ? "" : " " + cure);

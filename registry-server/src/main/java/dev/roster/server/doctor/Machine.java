@@ -8,15 +8,15 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server would have that is started as this process was.
+ * The resources that a server would have if it were started like this process.
  *
  * @param roster version of this program, null if it does not run from its jar
- * @param java version of its run time
- * @param javaReleased the day on which that came out
- * @param user who runs it
- * @param heap bytes that the heap may grow to
+ * @param java version of its runtime
+ * @param javaReleased the release date of that version
+ * @param user the user that runs it
+ * @param heap maximum heap in bytes
  * @param memory bytes of the machine, or of the container
- * @param openFiles how many files and connections it may have; empty where there is no such limit
+ * @param openFiles the limit of open files and connections; empty where there is none
  */
 public record Machine(@Nullable String roster, String java, LocalDate javaReleased, String user, long heap, long memory,
         OptionalLong openFiles) {

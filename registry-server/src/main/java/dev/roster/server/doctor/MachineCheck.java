@@ -11,22 +11,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Versions, memory, open files, and whether the clock can be right. */
+/** Checks versions, memory, open files, and whether the clock is plausible. */
 final class MachineCheck {
 
-    /** Below, the store may hold less than 128 MiB. */
+    /** With a smaller heap, the store's limit is below 128 MiB. */
     private static final long LEAST_HEAP_BYTES = 512L << 20;
 
     /** Code, stacks and buffers: what the process takes beside its heap. */
     private static final long BESIDE_HEAP_BYTES = 300L << 20;
 
-    /** Files of the log, libraries and the other members take far fewer; with as few connections a server is of no use. */
+    /** Log files, libraries and peers need far fewer, but a server with fewer connections is useless. */
     private static final long LEAST_OPEN_FILES = 1024;
 
-    /** Builds of Java carry the day of their release before it has come. */
+    /** Early Java builds carry a release date in the future. */
     private static final int EARLY_MONTHS = 6;
 
-    /** The time of a file may come from a file server, and a member may have written it a moment ago. */
+    /** A file's timestamp may come from a file server, and a member may have just written it. */
     private static final Duration FILE_TOLERANCE = Duration.ofSeconds(10);
 
     private final Machine machine;

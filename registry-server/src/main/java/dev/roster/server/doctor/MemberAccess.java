@@ -5,10 +5,10 @@ import java.net.http.HttpClient;
 import java.util.List;
 
 /**
- * How members are asked.
+ * How to query members.
  *
- * @param urls which ones; without any, the one of the settings if it runs
- * @param authorization value of the header of that name
+ * @param urls their addresses; if empty, the member of the settings, if it runs
+ * @param authorization value of the Authorization header
  */
 public record MemberAccess(HttpClient client, List<URI> urls, String authorization) {
 

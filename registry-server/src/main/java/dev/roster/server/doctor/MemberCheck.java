@@ -34,14 +34,14 @@ import org.springframework.core.NestedExceptionUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What running members say of themselves and their cluster. It only reads. For one round of questions, by one thread. */
+/** Queries running members about themselves and their cluster. Read-only, single use, not thread-safe. */
 final class MemberCheck {
     private static final String CHECK = "members";
     private static final String STATUS = "/api/v1/cluster";
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
-    /** Together a little more than a second, in which every clock turns once. */
+    /** Together a little over a second, so that every clock's second changes once. */
     private static final int CLOCK_QUESTIONS = 7;
     private static final Duration CLOCK_PAUSE = Duration.ofMillis(170);
 
@@ -52,7 +52,7 @@ final class MemberCheck {
     private final Consumer<Duration> pause;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** An answer with another status than 200. */
+    /** A response with a status other than 200. */
     private static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -102,7 +102,7 @@ final class MemberCheck {
             } catch (IOException e) {
                 findings.add(failure(url, e));
                 if (e instanceof RefusedException refused && refused.isAboutCredentials()) {
-                    // Each further try would count as a guess.
+                    // Each further attempt would count as a failed login.
                     return findings;
                 }
             }
@@ -232,7 +232,7 @@ final class MemberCheck {
             return Optional.ofNullable(JsonMapper.shared().readValue(answer.body(), type))
                     .orElseThrow(() -> new IOException("its answer is empty"));
         } catch (JacksonException e) {
-            // Without its cause, which would quote whatever has answered.
+            // Omit the cause, which would quote the response.
             throw new IOException("its answer is of another form");
         }
     }

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether this member can have its ports, and reaches those of the others. Its own are opened for an instant, and never called. */
+/**
+ * Checks that this member can bind its ports and reach the other members. Its own ports are bound briefly, never
+ * called.
+ */
 final class PortCheck {
     private static final String CHECK = "port";
     private static final int MAX_PORT = 65_535;
@@ -74,9 +77,9 @@ final class PortCheck {
         Stream.concat(Stream.of(settings.web()), settings.management().stream()).forEach(web -> ports
                 .add(new Port(web.prefix() + ".port", web.prefix() + ".address", web.address(), web.port(), false)));
         RosterProperties.Cluster cluster = settings.roster().cluster();
-        // Nor does the only member of a list listen.
+        // The only member of a list opens no cluster port either.
         if (!cluster.isStandalone() && cluster.members().size() != 1) {
-            // A list says on which port each one listens.
+            // The member list overrides the port setting.
             Optional<MemberAddress> listed = cluster.members().stream()
                     .filter(member -> member.id().equals(cluster.member())).findFirst();
             ports.add(new Port(listed.isPresent() ? "roster.cluster.members" : "roster.cluster.port",
@@ -127,7 +130,7 @@ final class PortCheck {
                 : Finding.good(CHECK, port + " is free", "that, as no member runs");
     }
 
-    /** Connects to each member of the list, and says nothing. */
+    /** Connects to each other member of the list, without sending anything. */
     List<Finding> others() {
         RosterProperties.Cluster cluster = settings.roster().cluster();
         return cluster.members().stream().filter(member -> !member.id().equals(cluster.member())).map(PortCheck::reach)

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** All that was found, in the order in which it was looked at. */
+/** All findings, in the order of the checks. */
 public record Report(List<Finding> findings) {
 
     public Report {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Measured values and failures as people read them. */
+/** Formats measurements and failures for display. */
 final class ReportText {
 
     private ReportText() {}
@@ -32,7 +32,7 @@ final class ReportText {
                 : String.format(Locale.ROOT, "%.1f s", millis / 1000)).replace(".0 ", " ");
     }
 
-    /** Returns the innermost reason; the kind of failure, where its message is only the name of a file. */
+    /** Returns the root cause's message; its type if the message is only a file name. */
     static String reason(Throwable failure) {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
         String message = cause instanceof FileSystemException file ? file.getReason() : cause.getMessage();

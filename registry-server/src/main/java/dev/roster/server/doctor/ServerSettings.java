@@ -18,17 +18,17 @@ import org.springframework.boot.web.server.Ssl;
  *
  * @param web where API and console are served
  * @param management where Actuator is, if it has a port of its own
- * @param maxConnections how many all ports for clients take together
+ * @param maxConnections the total limit of all client ports
  */
 record ServerSettings(RosterProperties roster, ProtocolProperties protocols, Listener web,
         Optional<Listener> management, long maxConnections, SslProperties bundles) {
 
     /**
-     * A port for HTTP.
+     * An HTTP port.
      *
-     * @param prefix what begins the names of its properties
-     * @param address null for all of the machine
-     * @param port 0 for any that is free, below for none
+     * @param prefix the prefix of its properties
+     * @param address null for all interfaces
+     * @param port 0 for any free port, negative for none
      */
     record Listener(String prefix, @Nullable InetAddress address, int port, @Nullable Ssl ssl) {
 

@@ -46,7 +46,7 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the settings as a server does, and finds those that it would refuse or ignore. */
+/** Reads the settings as a server does, and finds those that it would reject or ignore. */
 final class SettingsCheck {
     private static final String CHECK = "settings";
     private static final String EXPECTED = "settings with which the server starts";
@@ -64,7 +64,7 @@ final class SettingsCheck {
         this.startCheck = startCheck;
     }
 
-    /** Returns the settings; nothing if they cannot be read, so that nothing else can be looked at. */
+    /** Returns the settings; empty if they cannot be read, in which case no other check can run. */
     Optional<ServerSettings> read(List<String> arguments, Consumer<Finding> findings) {
         ServerSettings settings;
         try {
@@ -72,7 +72,7 @@ final class SettingsCheck {
             validate();
             settings = ServerSettings.of(Binder.get(environment));
         } catch (RuntimeException e) {
-            // Whatever Spring Boot makes of files that people have written.
+            // Spring Boot may throw anything for a malformed file.
             findings.accept(refusal(e));
             return Optional.empty();
         }
@@ -83,7 +83,7 @@ final class SettingsCheck {
             findings.accept(Finding.good(CHECK, "read from " + (files.isEmpty() ? "no file" : String.join(", ", files))
                     + ", the environment and the arguments", EXPECTED));
         } catch (RuntimeException e) {
-            // Whatever it throws ends a start.
+            // Any exception here would abort a start.
             findings.accept(refusal(e));
         }
         unknownNames().forEach(name -> findings.accept(Finding.warning(CHECK, name + " is set, and has no effect",
@@ -155,7 +155,7 @@ final class SettingsCheck {
                 : " is '" + value + "': " + why);
     }
 
-    /** Of files and arguments alone: the environment has variables that begin alike and are meant for others. */
+    /** Checks only files and arguments: the environment has variables with the same prefix for other programs. */
     private List<String> unknownNames() {
         List<ConfigurationPropertyName> known = knownNames();
         return environment.getPropertySources().stream().flatMap(SettingsCheck::writtenNames)

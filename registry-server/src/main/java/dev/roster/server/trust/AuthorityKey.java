@@ -18,9 +18,9 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /**
- * The key of a cluster's authority, as it follows from the join token: HKDF-SHA256 (RFC 5869) gives 384 bits, which, modulo
- * the order of P-256 less one, plus one, are the private key (FIPS 186-5, A.2.1). It must never change what is derived here:
- * members of different versions have to arrive at the same.
+ * Derives the key of a cluster's CA from the join token: HKDF-SHA256 (RFC 5869) yields 384 bits c, and the key is (c
+ * mod (n - 1)) + 1, where n is the order of P-256 (FIPS 186-5, A.2.1). The derivation must never change: members of
+ * different versions must get the same key.
  */
 final class AuthorityKey {
 
@@ -35,7 +35,7 @@ final class AuthorityKey {
     private AuthorityKey() {}
 
     static KeyPair derive(JoinToken token) throws GeneralSecurityException {
-        // The JDK has no public way from a private key to its public key.
+        // The JDK has no public API to compute a public key from a private one.
         X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
         BigInteger scalar = scalar(token, curve.getN());
         var point = new FixedPointCombMultiplier().multiply(curve.getG(), scalar).normalize();

@@ -14,18 +14,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures for how long the certificates are still valid by which others know this member. Those in use count, not those on disk: a
- * file that was replaced and not taken up goes on to be told of.
+ * Gauges for the remaining validity of this member's certificates. They measure those in use, not those on disk: until
+ * a replaced file is loaded, the old certificate is reported.
  */
 final class CertificateMetrics {
 
     private CertificateMetrics() {}
 
     /**
-     * Measures one.
+     * Registers a gauge.
      *
-     * @param shownTo who knows this member by it, such as {@code clients}
-     * @param end when the one in use ends
+     * @param shownTo the peers that it is presented to, such as {@code clients}
+     * @param end the expiry of the certificate in use
      */
     static void register(String shownTo, Supplier<Instant> end, InstantSource clock, MeterRegistry meters) {
         Gauge.builder("roster.certificate.remaining",
@@ -35,10 +35,10 @@ final class CertificateMetrics {
     }
 
     /**
-     * Returns when the first certificate ends of those that are shown, up to the authority: with any of them, others stop believing.
+     * Returns the earliest expiry in the presented chain: peers reject the chain once any certificate expires.
      *
      * @param alias of the key that is used, null if any may be
-     * @return null if there is none that ends
+     * @return null if there is no certificate
      */
     static @Nullable Instant end(@Nullable KeyStore own, @Nullable String alias) throws KeyStoreException {
         Instant first = null;

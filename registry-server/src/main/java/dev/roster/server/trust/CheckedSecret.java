@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * 256 secret bits as text: a prefix that says what they are for, and 48 characters of base64url (RFC 4648 §5): the bits, and
- * the first 32 bits of a SHA-256 over prefix and bits, so that what was mistyped or cut off is told from another secret. No
- * message shows any of it.
+ * The text form of a 256-bit secret: a prefix that names its purpose, then 48 characters of base64url (RFC 4648 §5).
+ * These encode the secret and the first 32 bits of a SHA-256 over prefix and secret, which detects typos and
+ * truncation. No message reveals any part of it.
  */
 final class CheckedSecret {
     static final int SECRET_BYTES = 32;
@@ -26,10 +26,10 @@ final class CheckedSecret {
     private CheckedSecret() {}
 
     /**
-     * Reads a text.
+     * Decodes a text.
      *
      * @param family what the prefixes of all versions begin with
-     * @throws IllegalArgumentException saying what is wrong with it, to be read after its name
+     * @throws IllegalArgumentException with a message that continues a sentence after the secret's name
      */
     static byte[] decode(String family, String prefix, String text) {
         if (text.isEmpty()) {

@@ -38,9 +38,9 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * The authority that signs the members of one cluster. Its key follows from the join token, so that every member is it
- * without asking another. Its certificate differs from member to member in the signature alone; what members go by is its
- * name and public key. Why it is so: docs/internals/decisions/0011-join-token.md.
+ * The certificate authority (CA) of one cluster. Its key is derived from the join token, so every member can act as the
+ * CA on its own. Its certificate differs between members only in the signature; they rely on its name and public key.
+ * Rationale: docs/internals/decisions/0011-join-token.md.
  */
 public final class ClusterAuthority {
 
@@ -48,12 +48,12 @@ public final class ClusterAuthority {
     static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
     /**
-     * How long the certificate of a member is valid. Each start makes another, with a key that is nowhere but in that
-     * process: so this bounds how long a member may run without a restart, and not what a stolen key is good for.
+     * Validity of a member's certificate. Each start issues a new one, with a key that exists only in that process: so
+     * this limits how long a member can run without a restart, not how long a stolen key is useful.
      */
     static final Duration VALIDITY = Duration.ofDays(3 * 366);
 
-    /** An authority lives as long as its token: the end is the one that means "none" (RFC 5280 §4.1.2.5). */
+    /** The CA lives as long as its token: the end date is the one that means no expiry (RFC 5280 §4.1.2.5). */
     private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
 
     private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
@@ -93,10 +93,10 @@ public final class ClusterAuthority {
     }
 
     /**
-     * Makes a new key for a member, and a certificate for it.
+     * Issues a new key and certificate for a member.
      *
      * @param member name of the member
-     * @param host DNS name or IP address by which the others reach it, which they compare
+     * @param host DNS name or IP address by which the others reach it, which they verify
      * @param now when the member starts
      * @throws StartRefusedException if no certificate can name the host
      */
@@ -105,9 +105,9 @@ public final class ClusterAuthority {
     }
 
     /**
-     * Makes a new key for a member, and a certificate for it, as {@link #issue(String, String, Instant, SecureRandom)} does.
+     * Issues a key and certificate, as {@link #issue(String, String, Instant, SecureRandom)} does.
      *
-     * @param believed the authorities whose members this one believes: while a join token is replaced, that of the other as well
+     * @param believed the CAs to trust: during a join token rotation, that of the other token too
      */
     MemberTls issue(String member, String host, Instant now, SecureRandom random, List<ClusterAuthority> believed) {
         GeneralName hostName = hostName(host);
@@ -180,7 +180,7 @@ public final class ClusterAuthority {
                 .getCertificate(unsigned.build(new JcaContentSignerBuilder(SIGNATURE).build(keys.getPrivate())));
     }
 
-    /** Returns its name, which tells it from others and nothing of the token. */
+    /** Returns its name, which identifies it and reveals nothing of the token. */
     @Override
     public String toString() {
         return title;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the members of a cluster have in common and nobody else has: 256 random bits, as text a {@link CheckedSecret} with the
- * prefix {@code roster-join-1.}. No message shows any of it.
+ * The shared secret of a cluster's members: 256 random bits, written as a {@link CheckedSecret} with the prefix
+ * {@code roster-join-1.}. No message reveals any part of it.
  */
 public final class JoinToken {
     private static final String FAMILY = "roster-join-";
@@ -19,32 +19,32 @@ public final class JoinToken {
         this.secret = secret;
     }
 
-    /** Makes a new one. */
+    /** Generates a token. */
     public static JoinToken random(SecureRandom random) {
         byte[] secret = new byte[CheckedSecret.SECRET_BYTES];
         random.nextBytes(secret);
         return new JoinToken(secret);
     }
 
-    /** Tells whether a text is meant to be one. */
+    /** Returns whether a text has the prefix of a join token. */
     static boolean isMeantBy(String text) {
         return text.startsWith(FAMILY);
     }
 
     /**
-     * Reads the text of one.
+     * Parses a token.
      *
-     * @throws IllegalArgumentException saying what is wrong with it, to be read after "the join token"
+     * @throws IllegalArgumentException with a message that continues "the join token"
      */
     static JoinToken valueOf(String text) {
         return new JoinToken(CheckedSecret.decode(FAMILY, PREFIX, text));
     }
 
     /**
-     * Reads several, of which the first is shown to others, and all are believed.
+     * Parses several tokens. The first issues this member's certificate; all are trusted.
      *
-     * @param texts each the text of one; empty ones do not count
-     * @throws IllegalArgumentException saying what is wrong with which of them, to be read after "the join token"
+     * @param texts one token each; empty ones are ignored
+     * @throws IllegalArgumentException with a message that continues "the join token" and says which one is invalid
      */
     static List<JoinToken> valuesOf(Stream<String> texts) {
         List<String> given = texts.map(String::strip).filter(text -> !text.isEmpty()).distinct().toList();

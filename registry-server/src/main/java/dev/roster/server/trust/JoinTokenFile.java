@@ -16,10 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** A join token on disk, in one line; while it is replaced also others, a line each. Nothing else is in the file. */
+/** A file with one join token per line and nothing else; it has several only during a rotation. */
 public final class JoinTokenFile {
 
-    /** Much more than some tokens have, so that any other file is told from one without reading all of it. */
+    /** Far more than a few tokens need; avoids reading all of a wrong file. */
     private static final int MAX_BYTES = 1024;
 
     /** The group may read: mounted secrets belong to root, and to the group of the process. */
@@ -32,9 +32,9 @@ public final class JoinTokenFile {
     private JoinTokenFile() {}
 
     /**
-     * Reads the tokens. The first is shown to others, and all are believed.
+     * Reads the tokens. The first issues this member's certificate; all are trusted.
      *
-     * @throws StartRefusedException if the file is not there, can't be read, can be read by everybody, or holds no token
+     * @throws StartRefusedException if the file is not there, can't be read, is world-readable, or holds no token
      */
     public static List<JoinToken> read(Path file) {
         String named = "The join token in " + file.toAbsolutePath() + " (roster.cluster.join-token-file) ";
@@ -63,7 +63,7 @@ public final class JoinTokenFile {
     }
 
     /**
-     * Writes a token into a new file, for its owner alone from the first moment.
+     * Writes a token into a new file that is owner-only from the start.
      *
      * @throws java.nio.file.FileAlreadyExistsException if the file is there
      */
@@ -79,7 +79,7 @@ public final class JoinTokenFile {
         return hasOwners() && !Collections.disjoint(Files.getPosixFilePermissions(file), TOO_OPEN);
     }
 
-    /** Returns what makes a file for its owner alone, where there are owners. */
+    /** Returns the attributes that set these permissions, where the file system supports POSIX permissions. */
     public static FileAttribute<?>[] permissions(String of) {
         return hasOwners()
                 ? new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(of))}

@@ -21,12 +21,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Master keys in a file, one a line: the first wraps, the others only unwrap. It is read whenever a key is needed, which is
- * seldom, so it may be changed while the server runs. May be used by any thread.
+ * A file of master keys, one per line: the first wraps, the others only unwrap. It is reread whenever a key is needed,
+ * which is rare, so it may be changed while the server runs. Thread-safe.
  */
 final class MasterKeyFile {
 
-    /** Much more than all the keys that anybody keeps. */
+    /** Far more than any realistic number of keys needs. */
     private static final int MAX_BYTES = 16 * 1024;
 
     private static final Set<PosixFilePermission> TOO_OPEN = Set.of(PosixFilePermission.OTHERS_READ,
@@ -41,9 +41,9 @@ final class MasterKeyFile {
     }
 
     /**
-     * Names a file that somebody else keeps.
+     * Opens a file that the operator manages.
      *
-     * @throws StartRefusedException if it is not there, can't be read, can be read by everybody, or holds no key
+     * @throws StartRefusedException if it is not there, can't be read, is world-readable, or holds no key
      */
     static MasterKeyFile given(Path file) {
         MasterKeyFile keys = new MasterKeyFile(file, null);
@@ -57,7 +57,7 @@ final class MasterKeyFile {
         return keys;
     }
 
-    /** Names a file that this member makes when it needs it. */
+    /** Returns a file that this member generates on first use. */
     static MasterKeyFile generated(Path file, SecureRandom random) {
         return new MasterKeyFile(file, random);
     }
@@ -81,7 +81,7 @@ final class MasterKeyFile {
         }
     }
 
-    /** Puts a new key in front of those that there are. */
+    /** Prepends a new key, if this member generates the file. */
     synchronized void renew() {
         if (random == null) {
             return;
@@ -114,7 +114,7 @@ final class MasterKeyFile {
         return lines;
     }
 
-    /** For its owner alone from the first moment, and after a crash there wholly or as it was. */
+    /** Replaces the file atomically; it is owner-only from the start. */
     private void write(List<String> lines) throws IOException {
         Path next = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".tmp",
                 ownerOnly());

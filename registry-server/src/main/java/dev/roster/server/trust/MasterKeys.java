@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the master key comes from: a file or a setting; else, of a member on its own, a file that it makes; else, of a cluster
- * with a join token, that token.
+ * Chooses the source of the master key: a configured file or property; else a generated file, for a standalone member;
+ * else the cluster's join token.
  */
 public final class MasterKeys {
     private static final Logger log = LoggerFactory.getLogger(MasterKeys.class);
@@ -30,7 +30,7 @@ public final class MasterKeys {
     private static final String FAMILY = "roster-master-";
     private static final String PREFIX = FAMILY + "1.";
 
-    /** In the data directory of a member on its own. */
+    /** In the data directory of a standalone member. */
     public static final String FILE = "master-key";
 
     private static final byte[] SALT = "roster".getBytes(StandardCharsets.US_ASCII);
@@ -71,7 +71,7 @@ public final class MasterKeys {
             List<MasterKey> keys = new ArrayList<>(tokens.stream().map(MasterKeys::derived).toList());
             Path before = dataDirectory.resolve(FILE);
             if (Files.exists(before)) {
-                // From when this member was on its own: what it has wrapped then has to be wrapped anew.
+                // Left from when this member was standalone: data keys from then still have to be rewrapped.
                 keys.addAll(MasterKeyFile.given(before).keys());
             }
             return new LocalKeyWrapping(() -> keys, () -> {}, random);
@@ -80,14 +80,14 @@ public final class MasterKeys {
                 + " 'bin/roster master-key', copy it to all members and name it in roster.secrets.master-key-file");
     }
 
-    /** Tells whether a member is the only one so far, and has no join token from which a key follows. */
+    /** Returns whether a member is the only one so far, and has no join token to derive a key from. */
     private static boolean waitsForOthers(RosterProperties.Cluster cluster) {
         return cluster.joinsByItself() && cluster.members().size() == 1 && MemberTrust.tokens(cluster).isEmpty();
     }
 
     /**
-     * Returns the keys that a member has made while it was on its own, where others join by themselves. These cannot know them, and no
-     * admin is there to pass them on.
+     * Returns the keys that an auto-joining member generated while it was alone. Members that join later cannot know
+     * them, and no admin is there to distribute them.
      */
     public static List<MasterKey> madeAlone(RosterProperties properties, Path dataDirectory) {
         Path file = dataDirectory.resolve(FILE);
@@ -97,7 +97,7 @@ public final class MasterKeys {
         try {
             return MasterKeyFile.given(file).keys();
         } catch (StartRefusedException e) {
-            // All but secrets works without it, as it did when the member was on its own.
+            // Everything but secrets works without it, as it did when the member was alone.
             log.warn("Secrets that this member has protected on its own cannot be read. {}", e.getMessage());
             return List.of();
         }
@@ -116,7 +116,7 @@ public final class MasterKeys {
         }
     }
 
-    /** Makes a new one, as text. */
+    /** Generates a master key, as text. */
     public static String random(SecureRandom random) {
         byte[] secret = new byte[CheckedSecret.SECRET_BYTES];
         random.nextBytes(secret);
@@ -126,9 +126,9 @@ public final class MasterKeys {
     }
 
     /**
-     * Reads the text of a master key, or of a join token from which one follows.
+     * Parses a master key, or derives one from a join token.
      *
-     * @throws IllegalArgumentException saying what is wrong with it, to be read after "the master key"
+     * @throws IllegalArgumentException with a message that continues "the master key"
      */
     public static MasterKey valueOf(String text) {
         return JoinToken.isMeantBy(text)
@@ -136,7 +136,7 @@ public final class MasterKeys {
                 : new MasterKey(CheckedSecret.decode(FAMILY, PREFIX, text));
     }
 
-    /** Returns the key that follows from a join token (HKDF-SHA256, RFC 5869). What is derived here must never change. */
+    /** Derives the key from a join token (HKDF-SHA256, RFC 5869). The derivation must never change. */
     static MasterKey derived(JoinToken token) {
         try {
             return new MasterKey(KDF.getInstance("HKDF-SHA256").deriveData(HKDFParameterSpec.ofExtract()

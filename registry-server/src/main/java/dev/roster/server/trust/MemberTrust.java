@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** By what this member and the others know each other: certificates of the user's own, or a join token. */
+/** Sets up mutual TLS (mTLS) between members, from the user's own certificates or from a join token. */
 public final class MemberTrust {
     private static final Logger log = LoggerFactory.getLogger(MemberTrust.class);
 
@@ -27,9 +27,9 @@ public final class MemberTrust {
     private final MeterRegistry meters;
 
     /**
-     * Makes it.
+     * Creates the setup.
      *
-     * @param meters learns for how long the member's certificate is valid
+     * @param meters receives the gauge of the certificate's remaining validity
      */
     public MemberTrust(InstantSource clock, SecureRandom random, MeterRegistry meters) {
         this.clock = clock;
@@ -38,8 +38,8 @@ public final class MemberTrust {
     }
 
     /**
-     * Returns what this member shows the others and whom it believes, or null when there are no others or nothing is
-     * configured; the composition root has decided that it may listen nevertheless.
+     * Returns this member's key and trust stores, or null if it is standalone or nothing is configured; the composition
+     * root has then decided that it may listen without TLS.
      *
      * @param self this member
      * @throws StartRefusedException if a file or the token can't be used
@@ -82,7 +82,7 @@ public final class MemberTrust {
         return tls;
     }
 
-    /** Returns the join tokens that are configured: the first is shown to others, and all are believed. Empty if there is none. */
+    /** Returns the configured join tokens, if any. The first issues this member's certificate; all are trusted. */
     static List<JoinToken> tokens(RosterProperties.Cluster cluster) {
         Path file = cluster.joinTokenFile();
         if (file != null) {

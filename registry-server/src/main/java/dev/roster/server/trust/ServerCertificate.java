@@ -36,9 +36,9 @@ import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * The certificate by which clients know a web server, or several that have the same settings. It is read anew now and then, since
- * authorities give them for weeks: new connections get the new one, those that there are go on. Files are replaced one after the other,
- * so a key and a certificate that do not fit, or a file that cannot be read, leave the present one in use. May be used by any thread.
+ * The TLS certificate of one web server, or of several with the same settings. It is reloaded periodically, since
+ * certificates may be valid for only weeks: new connections get the new one, existing ones continue. Files are replaced
+ * one at a time, so a mismatched key or an unreadable file leaves the current certificate in use. Thread-safe.
  */
 public final class ServerCertificate {
     private static final Logger log = LoggerFactory.getLogger(ServerCertificate.class);
@@ -52,10 +52,10 @@ public final class ServerCertificate {
     private String told = "";
 
     /**
-     * Makes it, without a certificate.
+     * Creates an instance without a certificate.
      *
-     * @param settings what begins the names of its properties, such as {@code server.ssl}
-     * @param shownTo who knows this member by it, as its metric tells
+     * @param settings the prefix of its properties, such as {@code server.ssl}
+     * @param shownTo the peers that it is presented to, as a metric tag
      */
     public ServerCertificate(String settings, String shownTo) {
         this.settings = settings;
@@ -65,7 +65,7 @@ public final class ServerCertificate {
     /**
      * Reads the certificate, if there is any, before a web server uses it.
      *
-     * @throws StartRefusedException if it cannot be read, or has another one's key: no client could connect
+     * @throws StartRefusedException if it cannot be read, or does not match its key: no client could connect
      */
     public synchronized void read(@Nullable Ssl ssl, @Nullable SslBundles bundles) {
         if (!Ssl.isEnabled(ssl)) {
@@ -83,17 +83,17 @@ public final class ServerCertificate {
         source = files;
     }
 
-    /** Takes care of what a web server shows from now on. */
+    /** Registers a web server for certificate reloads. */
     public void keep(Server server) {
         Stream.of(server.getConnectors()).map(ServerCertificate::tls).filter(Objects::nonNull).forEach(users::add);
     }
 
-    /** Returns TLS for one connection to another port, just as the web server speaks it now. To be called while that runs. */
+    /** Returns an engine for a connection on another port, with the running web server's current TLS settings. */
     public SSLEngine newEngine() {
         return users.getFirst().newSSLEngine();
     }
 
-    /** Measures for how long the one in use is still valid, if there is any. To be called when it has been read. */
+    /** Registers the gauge of remaining validity, if there is a certificate. Call after it has been read. */
     public void measure(InstantSource clock, MeterRegistry meters) {
         if (end != null) {
             CertificateMetrics.register(shownTo, () -> Objects.requireNonNull(end), clock, meters);
@@ -116,7 +116,7 @@ public final class ServerCertificate {
         return tls == null ? null : tls.getSslContextFactory();
     }
 
-    /** Takes up what has been replaced. */
+    /** Reloads the certificate if its files have changed. */
     public synchronized void look() {
         if (source == null) {
             return;
@@ -125,7 +125,7 @@ public final class ServerCertificate {
             SslBundle bundle = source.get();
             List<Certificate> found = check(bundle);
             if (!found.equals(present)) {
-                // Fails here if it ever does: Jetty has nothing left when it fails there.
+                // Validate first: a failure during Jetty's reload would leave it without a certificate.
                 bundle.createSslContext();
                 for (SslContextFactory.Server user : users) {
                     user.reload(tls -> replace(tls, bundle.getStores()));
@@ -136,7 +136,7 @@ public final class ServerCertificate {
             }
             told = "";
         } catch (Exception e) {
-            // Whatever is wrong with files that somebody is replacing: what is in use still works.
+            // The files may be in the middle of being replaced; the certificate in use still works.
             String reason = reason(e);
             if (!reason.equals(told)) {
                 log.warn("The certificate in {} cannot be taken up, the present one stays in use: {}", settings,
@@ -151,7 +151,7 @@ public final class ServerCertificate {
         tls.setTrustStore(stores.getTrustStore());
     }
 
-    /** Returns all certificates, own and trusted ones, if every key is that of its certificate. */
+    /** Returns all certificates, own and trusted ones, after checking that every key matches its certificate. */
     private static List<Certificate> check(SslBundle bundle) throws GeneralSecurityException {
         KeyStore own = bundle.getStores().getKeyStore();
         KeyStore trusted = bundle.getStores().getTrustStore();

@@ -1,7 +1,7 @@
 /**
- * Keys and certificates of the server: the join token and the authority that members make of it, their certificates and those
- * of the port for clients, and the master key of secrets. It says who may be trusted, and reads anew what is replaced; what
- * is encrypted is up to {@code config.secret}.
+ * Keys and certificates of the server: the join token and the CA derived from it, the certificates of members and of
+ * the client port, and the master key for secrets. It establishes trust and reloads replaced files; encryption belongs
+ * to {@code config.secret}.
  */
 @NullMarked
 package dev.roster.server.trust;
