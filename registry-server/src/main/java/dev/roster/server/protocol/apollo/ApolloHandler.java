@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Takes every request at the port for Apollo's clients through the gate, and sends what comes of it. */
+/** Routes requests at the Apollo port through the call pipeline, and sends the responses. */
 public final class ApolloHandler implements HttpHandler {
 
     private static final Operation SERVICES = Operation.read("services").open().blocking();
@@ -38,7 +38,7 @@ public final class ApolloHandler implements HttpHandler {
                     "/(?<form>configs|configfiles(?:/json|/raw)?)/(?<app>[^/]+)/(?<cluster>[^/]+)/(?<namespace>[^/]+)");
     private static final int MAX_NAME_CHARACTERS = 128;
 
-    /** Longer documents wait for their turn to be taken apart. */
+    /** Longer documents are parsed on the fair CPU executor. */
     private static final int MAX_LIGHT_CHARACTERS = 64 * 1024;
 
     private final CallPipeline gate;
@@ -75,9 +75,9 @@ public final class ApolloHandler implements HttpHandler {
     }
 
     /**
-     * Makes it.
+     * Creates the handler.
      *
-     * @param memberUrls where clients reach the members, by id; may wait
+     * @param memberUrls the client URLs of the members, by id; may block
      */
     public ApolloHandler(CallPipeline gate, Signatures signatures, ApolloConfigs configs, Notifications notifications,
             Supplier<Map<String, String>> memberUrls, FairCpuExecutor heavy) {
@@ -120,7 +120,7 @@ public final class ApolloHandler implements HttpHandler {
         };
     }
 
-    /** A signed request passes the gate twice: as a stranger's to find its key, then with the token of that key. */
+    /** A signed request passes the pipeline twice: anonymously to find its key, then with that key's token. */
     private CompletableFuture<Reply> call(Operation operation, Request request, String app, String cluster,
             Function<ApolloClient, CompletableFuture<Reply>> work) {
         requireLength("appId", app, 1);
@@ -163,7 +163,7 @@ public final class ApolloHandler implements HttpHandler {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("the member stops"));
         } catch (Exception e) {
-            // The edge of the call: the gate knows what each failure means.
+            // The pipeline maps every failure to a problem.
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -22,14 +22,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The long poll by which clients learn what to read again. An id is a revision of the store. Any other id than the present one is
- * answered at once, also a higher one: it comes from Apollo itself, or from before a restore. Thread-safe.
+ * The long poll that notifies clients of changed namespaces. A notification id is a store revision. Any id other than
+ * the current one returns immediately, even a higher one: it comes from Apollo itself, or from before a restore.
+ * Thread-safe.
  */
 public final class Notifications {
 
     private static final int MAX_NAMESPACES = 200;
 
-    /** About what following one item takes. */
+    /** Approximate memory per watched item. */
     private static final long ITEM_BYTES = 500;
 
     /** Clients wait for 90 s. */
@@ -44,9 +45,9 @@ public final class Notifications {
     record Messages(Map<String, Long> details) {}
 
     /**
-     * Makes it.
+     * Creates the endpoint.
      *
-     * @param readers runs at most one task for each poll, which may wait
+     * @param readers runs at most one task per poll, which may block
      */
     public Notifications(ApolloConfigs configs, ItemSignals signals, Executor readers) {
         this.configs = configs;
@@ -54,7 +55,7 @@ public final class Notifications {
         this.readers = readers;
     }
 
-    /** Subscribes first and reads then, so no change falls between the two. */
+    /** Subscribes before it reads, so that no change is missed in between. */
     CompletableFuture<Reply> poll(Peer peer, ApolloClient client, String notifications) {
         Map<String, Long> known = parse(notifications);
         List<ItemKey> items = known.keySet().stream().flatMap(name -> configs.candidates(client, name).stream())
@@ -73,7 +74,7 @@ public final class Notifications {
         try {
             changes(client, known).ifPresent(answer::complete);
         } catch (RuntimeException e) {
-            // Whatever it is, the subscription has to end.
+            // Any failure must cancel the subscription.
             answer.completeExceptionally(e);
         }
         return answer;

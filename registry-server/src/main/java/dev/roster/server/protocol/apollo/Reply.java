@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A whole answer. */
+/** A complete response. */
 record Reply(int status, Map<String, String> headers, String body) {
 
     static final Reply NOT_MODIFIED = new Reply(304, Map.of(), "");

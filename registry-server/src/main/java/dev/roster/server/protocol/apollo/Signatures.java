@@ -28,7 +28,6 @@ public final class Signatures {
     private final AccessKeys keys;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Signatures(AccessKeys keys, InstantSource clock) {
         this.keys = keys;
         this.clock = clock;
@@ -38,7 +37,10 @@ public final class Signatures {
         return header(exchange, "Authorization").startsWith(SCHEME);
     }
 
-    /** Returns the key that has signed, or refuses. Empty if the application needs none, so that clients can get theirs first. */
+    /**
+     * Returns the signing key, or throws. Empty if the application needs none, so that keys can be rolled out to
+     * clients first.
+     */
     Optional<AccessKey> verify(HttpExchange exchange, String app) {
         return keys.find(app, all -> signer(exchange, app, all));
     }

@@ -21,12 +21,12 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the body of an answer in the form that was asked for. For one thread, and one answer. */
+/** Writes a response body in the requested format. Single use, not thread-safe. */
 final class AnswerWriter {
 
     private static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
-    /** A refusal of {@link BoundedText} must come through as it is. */
+    /** An exception from {@link BoundedText} must propagate unwrapped. */
     private static final JsonMapper JSON = JsonMapper.builder().disable(SerializationFeature.WRAP_EXCEPTIONS).build();
 
     private final ConfigRequest request;
@@ -58,7 +58,7 @@ final class AnswerWriter {
         return out.text.toString().getBytes(UTF_8);
     }
 
-    /** Config server tells all profiles as one text. */
+    /** Config server returns all profiles as one string. */
     private EnvironmentResponse environment() {
         ConfigEnvironment environment = reading.environment();
         return new EnvironmentResponse(request.application(), List.of(request.profiles()),
@@ -85,7 +85,10 @@ final class AnswerWriter {
         return properties;
     }
 
-    /** A list comes whole from the strongest source that has it, even as an empty one. Names with brackets stand last, as on Config server. */
+    /**
+     * A list comes entirely from the highest-priority source that has it, even if empty. Names with brackets come last,
+     * as on Config server.
+     */
     private static Map<String, Object> winners(ConfigEnvironment environment) {
         Map<String, Object> properties = new LinkedHashMap<>();
         Map<String, Map<String, Object>> lists = new LinkedHashMap<>();
@@ -132,7 +135,7 @@ final class AnswerWriter {
         return new PlaceholderResolver(values);
     }
 
-    /** Indentation and escapes can make an answer many times as long as its documents. */
+    /** Bounds the output: indentation and escapes can make it many times as long as its documents. */
     private static final class BoundedText extends Writer {
         private final StringBuilder text = new StringBuilder();
 
@@ -152,7 +155,7 @@ final class AnswerWriter {
 
         @Override
         public void flush() {
-            // Nothing is held back.
+            // Nothing is buffered.
         }
 
         @Override

@@ -20,24 +20,24 @@ public final class CipherKey implements ConfigEnvironments.Decryption {
     private final TextEncryptor encryptor;
 
     /**
-     * Takes a key.
+     * Creates the key.
      *
      * @param key a password, or a private RSA key in PEM
      * @param salt hexadecimal digits
-     * @throws IllegalArgumentException if it is in PEM and no such key; the message shows nothing of it
+     * @throws IllegalArgumentException if it is in PEM but no such key; the message reveals nothing of it
      */
     @SuppressWarnings("deprecation") // The values exist, and only this encryptor derives its key as Config server did.
     public CipherKey(String key, String salt) {
         this.encryptor = key.contains("-----BEGIN") ? rsa(key.strip(), salt) : Encryptors.text(key, salt);
     }
 
-    /** Prefixes such as {@code {key:name}} choose among keys, and there is one only. */
+    /** Ignores prefixes such as {@code {key:name}}: they select a key, and there is only one. */
     @Override
     public Optional<String> decrypt(String text) {
         try {
             return Optional.of(encryptor.decrypt(text.substring(text.lastIndexOf('}') + 1)));
         } catch (RuntimeException e) {
-            // The library has many exceptions for a damaged value, down to those of arrays.
+            // The library throws many exception types for a corrupt value, even array index errors.
             return Optional.empty();
         }
     }
@@ -54,7 +54,7 @@ public final class CipherKey implements ConfigEnvironments.Decryption {
                 return new RsaSecretEncryptor(new KeyPair(open, key), RsaAlgorithm.DEFAULT, salt);
             }
         } catch (IllegalStateException | GeneralSecurityException e) {
-            // Told below, without a cause that might quote the key.
+            // Reported below, without a cause that might quote the key.
         }
         throw new IllegalArgumentException("encrypt-key is in PEM, but no private RSA key without a password");
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A read, with all that its answer depends on but the caller. Names are as they were asked for, lists parted by commas.
+ * A read, with all that its response depends on except the caller. Names are as requested, lists separated by commas.
  *
  * @param label empty for none
  * @param file the path of a resource, otherwise empty
@@ -24,11 +24,11 @@ record ConfigRequest(Form form, String application, String profiles, String labe
     private static final int MAX_FILE_CHARACTERS = 1024;
     private static final String TEXT_TYPE = "text/plain;charset=UTF-8";
 
-    /** The last hyphen parts the application from its profiles. */
+    /** The last hyphen separates the application from its profiles. */
     private static final Pattern MERGED = Pattern.compile("(.+)-([^-]+)\\.(properties|json|ya?ml)");
     private static final Pattern DOCUMENT = Pattern.compile(".*\\.(properties|json|ya?ml)");
 
-    /** What is answered. */
+    /** The response format. */
     enum Form {
         ENVIRONMENT("environment", "application/json"), //
         ENVIRONMENT_V2("environment", "application/vnd.spring-cloud.config-server.v2+json"), //

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Takes every request at the port for clients of Spring Cloud Config through the gate, and sends what comes of it. */
+/** Routes requests at the Spring Cloud Config port through the call pipeline, and sends the responses. */
 public final class ConfigServerHandler implements HttpHandler {
 
     private static final int MAX_SECRET_BYTES = 64 * 1024;
@@ -45,16 +45,16 @@ public final class ConfigServerHandler implements HttpHandler {
     private final @Nullable CipherKey key;
     private final InstantSource clock;
 
-    /** An error as Spring Boot tells it. */
+    /** An error in Spring Boot's format. */
     record ErrorResponse(String timestamp, int status, String error, String message, String path) {}
 
-    /** The work of a call, which may wait if its operation says so. */
+    /** The work of a call, which may block if its operation is blocking. */
     private interface Work<T> {
         T run(Caller caller) throws Exception;
     }
 
     /**
-     * Makes it.
+     * Creates the handler.
      *
      * @param key null if none is set
      */
@@ -143,7 +143,7 @@ public final class ConfigServerHandler implements HttpHandler {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("the member stops"));
         } catch (Exception e) {
-            // The edge of the call: the gate knows what each failure means.
+            // The pipeline maps every failure to a problem.
             return CompletableFuture.failedFuture(e);
         }
     }

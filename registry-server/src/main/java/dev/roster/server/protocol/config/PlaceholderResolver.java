@@ -4,15 +4,16 @@ import dev.roster.server.problem.ProblemException;
 import java.util.Map;
 
 /**
- * Resolves {@code ${name}} and {@code ${name:default}} by the properties of an application, and by nothing else. What has no value stays
- * as it is. Spring's own resolver has no bounds, and thirty lines can unfold to gigabytes. For one thread, and one answer.
+ * Resolves {@code ${name}} and {@code ${name:default}} from an application's properties only. Unresolved placeholders
+ * stay as they are. Spring's own resolver has no limits, and thirty lines can expand to gigabytes. Single use, not
+ * thread-safe.
  */
 final class PlaceholderResolver {
 
     private static final String START = "${";
     private static final int MAX_DEPTH = 64;
 
-    /** Most characters that are looked at for an answer. Nothing is written that was not looked at. */
+    /** Maximum characters scanned per response; this also bounds the output. */
     private static final int MAX_WORK = 16 * 1024 * 1024;
 
     private final Map<String, Object> values;
@@ -22,7 +23,7 @@ final class PlaceholderResolver {
         this.values = values;
     }
 
-    /** Resolves a text. One or two backslashes in front of a placeholder keep it, and are dropped. */
+    /** Resolves a text. One or two backslashes in front of a placeholder escape it, and are dropped. */
     String resolve(String text) {
         return text.contains(START) ? resolve(text, 0) : text;
     }
@@ -54,7 +55,7 @@ final class PlaceholderResolver {
         return colon < 0 ? START + placeholder + "}" : resolve(placeholder.substring(colon + 1), depth);
     }
 
-    /** Returns where a character stands next that is not within braces, -1 if nowhere. */
+    /** Returns the next index of a character outside braces, or -1. */
     private int outsideBraces(String text, int from, char wanted) {
         int open = 0;
         for (int at = from; at < text.length(); at++) {

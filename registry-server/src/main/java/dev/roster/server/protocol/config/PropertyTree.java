@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes maps and lists of flat properties. Where a name runs into the value of another, as {@code level.org.shop} does beside
- * {@code level.org}, the rest of it stays one key. So no property is lost.
+ * Builds nested maps and lists from flat properties. Where a name collides with the value of another, as
+ * {@code level.org.shop} does with {@code level.org}, its remainder stays one key, so that no property is lost.
  */
 final class PropertyTree {
 
@@ -23,7 +23,7 @@ final class PropertyTree {
 
     private static final int MAX_DEPTH = 100;
 
-    /** Most entries and elements, the gaps in lists included. */
+    /** Maximum entries and elements, the gaps in lists included. */
     private static final int MAX_NODES = 200_000;
 
     private final Set<String> names;
@@ -88,7 +88,7 @@ final class PropertyTree {
         return node.elements.isEmpty() ? node : null;
     }
 
-    /** Dots within brackets part nothing. */
+    /** Dots within brackets are not separators. */
     private static int endOfPart(String name, int from) {
         boolean bracketed = false;
         for (int at = from; at < name.length(); at++) {

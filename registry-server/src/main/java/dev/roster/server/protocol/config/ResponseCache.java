@@ -22,17 +22,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.DigestUtils;
 
 /**
- * Makes answers and keeps them: all instances of an application ask the same. One that was kept is given only if its items are
- * unchanged and the caller may read them all, so nothing has to be invalidated. Thread-safe; its callers may have to wait.
+ * Builds and caches responses: all instances of an application send the same request. A cached one is served only if
+ * its items are unchanged and the caller may read them all, so no invalidation is needed. Thread-safe; may block.
  */
 public final class ResponseCache {
 
     private static final int MAX_KEPT_BYTES = 32 * 1024 * 1024;
 
-    /** About what the objects around a kept answer take. */
+    /** Approximate memory overhead of a cache entry. */
     private static final int ENTRY_BYTES = 1024;
 
-    /** Longest wait for the leader's word. After that an old answer is better than an application that cannot start. */
+    /**
+     * Maximum wait for the leader's confirmation. After that, a stale response beats an application that cannot start.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final ConfigEnvironments environments;
@@ -44,12 +46,15 @@ public final class ResponseCache {
                     + answer.basis.bytes())
             .build();
 
-    /** Requests whose answer is being made. Others with the same request wait here, where they do not fill the queue of heavy work. */
+    /**
+     * Requests whose response is being built. Identical requests wait here, instead of filling the CPU executor's
+     * queue.
+     */
     private final Map<ConfigRequest, CountDownLatch> making = new ConcurrentHashMap<>();
     private final Counter made;
     private final Counter unconfirmed;
 
-    /** A body, which nobody changes, with its entity tag. */
+    /** An immutable body with its entity tag. */
     static final class Answer {
         private final byte[] body;
         private final @Nullable String tag;
@@ -65,7 +70,7 @@ public final class ResponseCache {
             return body;
         }
 
-        /** Returns null if it has secrets: tags end up in logs, and a secret could be guessed by one. */
+        /** Returns null if it has secrets: tags end up in logs, and would allow guessing a secret. */
         @Nullable
         String tag() {
             return tag;
@@ -73,9 +78,9 @@ public final class ResponseCache {
     }
 
     /**
-     * Makes it, with nothing kept.
+     * Creates an empty cache.
      *
-     * @param caughtUp tells whether this member has had all data once since it started
+     * @param caughtUp whether this member has caught up at least once since it started
      */
     public ResponseCache(ConfigEnvironments environments, BooleanSupplier caughtUp, FairCpuExecutor heavy,
             MeterRegistry meters) {
@@ -89,15 +94,15 @@ public final class ResponseCache {
                 .register(meters);
     }
 
-    /** Tells whether requests are answered, even without a leader. */
+    /** Returns whether requests are served, even without a leader. */
     boolean isReady() {
         return caughtUp.getAsBoolean();
     }
 
     /**
-     * Returns the answer to a request.
+     * Returns the response to a request.
      *
-     * @throws Exception why there is none, as {@link FairCpuExecutor#call} hands it on
+     * @throws Exception any failure, as {@link FairCpuExecutor#call} propagates it
      */
     Answer get(Caller caller, ConfigRequest request) throws Exception {
         catchUp();
@@ -119,7 +124,7 @@ public final class ResponseCache {
         }
     }
 
-    /** These clients ask once, when they are told to refresh: what a lagging member gave them would stay. */
+    /** These clients fetch only once per refresh, so they would keep what a lagging member gave them. */
     private void catchUp() throws InterruptedException {
         if (!environments.catchUp(PATIENCE)) {
             if (!isReady()) {

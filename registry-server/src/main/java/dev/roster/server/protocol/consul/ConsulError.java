@@ -8,29 +8,28 @@ import dev.roster.server.protocol.CallPipeline;
 import java.time.Duration;
 import java.util.Objects;
 
-/** A refusal in Consul's words: a status and a sentence. An ordinary answer, so it has no stack trace. */
+/** An error in Consul's format: a status and a message. An expected response, so it has no stack trace. */
 public final class ConsulError extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Most characters of a value that a refusal repeats. */
+    /** Maximum characters of a value that an error quotes. */
     private static final int MAX_SHOWN = 100;
 
     private final int status;
 
-    /** Makes it. */
     public ConsulError(int status, String message) {
         super(message, null, false, false);
         this.status = status;
     }
 
-    /** Refuses a value. Consul's own sentences begin alike, as in "Invalid index". */
+    /** Rejects a value. Consul's own messages begin the same way, as in "Invalid index". */
     public static ConsulError invalid(String what, String value, String expected) {
         String shown = value.length() > MAX_SHOWN ? value.substring(0, MAX_SHOWN) + "…" : value;
         return new ConsulError(400, "Invalid " + what + " '" + shown + "', expected " + expected);
     }
 
-    /** Returns what a client is told of any failure. */
+    /** Maps any failure to a response. */
     static Reply replyTo(Throwable failure, CallPipeline gate) {
         if (ProblemTable.unwrap(failure) instanceof ConsulError error) {
             return Reply.text(error.status, String.valueOf(error.getMessage()));
@@ -57,7 +56,7 @@ public final class ConsulError extends RuntimeException {
                 .map(violation -> " (given: " + violation.value() + ")").orElse("");
     }
 
-    /** Names these refusals in metrics and the audit log, where they are not to look like failures of the server. */
+    /** Classifies these errors for metrics and the audit log, so that they do not count as server failures. */
     public static final class Problems implements ProblemMapping<ConsulError> {
 
         @Override

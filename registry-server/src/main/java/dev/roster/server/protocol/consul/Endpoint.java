@@ -13,9 +13,9 @@ import java.util.function.Function;
  * One method at one path.
  *
  * @param path if it ends with a slash, also all below it: see {@link Request#rest}
- * @param operation what a request is to the gate; asked on the connection's thread
- * @param target what the audit log says that a request is about
- * @param work makes the answer
+ * @param operation classifies a request for the call pipeline; called on the connection's thread
+ * @param target the target of a request in the audit log
+ * @param work produces the response
  */
 public record Endpoint(String method, String path, Function<Request, Operation> operation,
         Function<Request, Map<String, String>> target, BiFunction<Caller, Request, CompletableFuture<Reply>> work) {
@@ -32,7 +32,7 @@ public record Endpoint(String method, String path, Function<Request, Operation> 
         return new Endpoint(method, path, _ -> operation, _ -> Map.of(), work);
     }
 
-    /** Returns the same with a {@link #target}, which must not fail. */
+    /** Returns a copy with a {@link #target}, which must not throw. */
     public Endpoint about(Function<Request, Map<String, String>> named) {
         return new Endpoint(method, path, operation, named, work);
     }

@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * An object of JSON as Consul reads it: names match in any case and without their underscores, and null is the same as absent. What
- * is absent reads as empty. What has the wrong type is refused with a {@link ConsulError}.
+ * A JSON object as Consul reads it: names match ignoring case and underscores, and null equals absent. Absent members
+ * read as empty. A wrong type is rejected with a {@link ConsulError}.
  */
 public final class Fields {
 
@@ -41,7 +41,7 @@ public final class Fields {
         });
     }
 
-    /** Reads an object. No bytes are an object without members. */
+    /** Reads an object. An empty body is an empty object. */
     public static Fields parse(byte[] json) {
         return new Fields("body", read(json));
     }
@@ -92,7 +92,7 @@ public final class Fields {
         return has(name) ? checked(name, node(name), fits, "a whole number").longValue() : absent;
     }
 
-    /** Reads a number of 64 bits without a sign. */
+    /** Reads an unsigned 64-bit number. */
     public long unsigned(String name) {
         return has(name) ? Request.parseUnsigned(name, node(name).toString()) : 0;
     }

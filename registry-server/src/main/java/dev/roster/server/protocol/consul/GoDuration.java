@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** Durations as Go writes them, such as {@code 1m30s} and {@code 1.5h}. */
 public final class GoDuration {
 
-    /** What a refusal says that it has expected. */
+    /** The expected format, for error messages. */
     public static final String EXPECTED = "a duration such as 10s or 1m30s";
 
     /** Far more than any duration needs. Long numbers take long to read. */
@@ -20,7 +20,7 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** Reads one, which may be negative. Empty if the text is none, or has more nanoseconds than a long. */
+    /** Parses a duration, which may be negative. Empty if it is malformed, or its nanoseconds overflow a long. */
     public static Optional<Duration> parse(String text) {
         if (text.length() > MAX_LENGTH || !WHOLE.matcher(text).matches()) {
             return Optional.empty();
@@ -44,7 +44,7 @@ public final class GoDuration {
         };
     }
 
-    /** Writes one that is not negative. */
+    /** Formats a non-negative duration. */
     public static String format(Duration duration) {
         long nanos = duration.toNanos();
         if (nanos == 0 || duration.toSeconds() > 0) {

@@ -12,18 +12,18 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Answers reads, and lets those wait that name the present index or hash: Consul's blocking queries. A query takes a thread only while
- * it looks. How many may wait is bounded by the gate.
+ * Consul's blocking queries: a read waits if it names the current index or hash. A query holds a thread only while it
+ * reads. The call pipeline bounds how many may wait.
  */
 public final class Queries {
 
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
-    /** Up to this part of a wait is added to it, so that clients that began together do not stay together. */
+    /** Up to (wait / this) is added as jitter, so that clients that started together drift apart. */
     private static final int JITTER_DIVISOR = 16;
 
-    /** How often a query that must be fresh looks whether this member has a leader: well within the shortest TTL of a session. */
+    /** How often a linearizable query checks that this member has a leader: well within the shortest session TTL. */
     private static final int LEADER_CHECK_SECONDS = 3;
 
     private final ReadFence fence;
@@ -32,26 +32,26 @@ public final class Queries {
     private final RandomGenerator random;
 
     /**
-     * What a query finds at one moment.
+     * The result of one read.
      *
-     * @param index rises whenever the answer changes
-     * @param hash of the content, for clients that wait by it; empty if there is none
-     * @param reply makes the answer, and is asked only if that is sent
+     * @param index increases whenever the response changes
+     * @param hash of the content, for hash-based blocking; empty if there is none
+     * @param reply builds the response; called only if it is sent
      */
     public record Reading(long index, String hash, Supplier<Reply> reply) {
 
-        /** Makes one without a hash. */
+        /** Creates a result without a hash. */
         public Reading(long index, Supplier<Reply> reply) {
             this(index, "", reply);
         }
 
-        /** A client that is told 0 would ask again without waiting. */
+        /** A client that gets index 0 would poll again without waiting. */
         private long toldIndex() {
             return Math.max(1, index);
         }
     }
 
-    /** Makes it with threads that may block, and randomness that any of them may use. */
+    /** Takes threads that may block, and a thread-safe random generator. */
     public Queries(ReadFence fence, ClusterView cluster, Executor threads, RandomGenerator random) {
         this.fence = fence;
         this.cluster = cluster;
@@ -60,30 +60,30 @@ public final class Queries {
     }
 
     /**
-     * Answers with what this member has, unless the client says {@code consistent}.
+     * Responds from the local replica, unless the client asks for {@code consistent}.
      *
      * @param read may block
-     * @param changeAfter is given the index that was just read. Its future completes once the index may be beyond that, and is
-     *     cancelled when nobody waits for it any more
+     * @param changeAfter takes the index that was just read. Its future completes once the index may have advanced, and
+     *     is cancelled when the query stops waiting
      */
     public CompletableFuture<Reply> answer(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, request.isConsistent(), read, changeAfter).begin();
     }
 
-    /** Does as {@link #answer}, but never asks the leader. */
+    /** Like {@link #answer}, but never contacts the leader. */
     public CompletableFuture<Reply> answerLocally(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, false, read, changeAfter).begin();
     }
 
-    /** Does as {@link #answer}, but shows all that was acknowledged to anybody, unless the client says {@code stale}. */
+    /** Like {@link #answer}, but linearizable unless the client asks for {@code stale}. */
     public CompletableFuture<Reply> answerFresh(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, !request.isStale(), read, changeAfter).begin();
     }
 
-    /** Returns how long a query waits whose {@code wait} is this text. */
+    /** Returns the wait time for a {@code wait} parameter, with jitter. */
     static Duration waitOf(String text, RandomGenerator random) {
         Duration asked = text.isEmpty()
                 ? DEFAULT_WAIT
@@ -96,7 +96,7 @@ public final class Queries {
         return cluster.state().leader() != null;
     }
 
-    /** Its looks follow one another: only the end of the awaited change begins the next. */
+    /** One query. Its reads are sequential: only the completion of the awaited change starts the next. */
     private final class Query {
 
         private final Request request;
@@ -131,7 +131,7 @@ public final class Queries {
             return answer;
         }
 
-        /** The holder of a lock waits on its key. On a member that is cut off it would never hear that the lock is lost. */
+        /** A lock holder blocks on its key. On a partitioned member it would never learn that it has lost the lock. */
         private void watchLeader() {
             Future<?> checks = request.timer().scheduleWithFixedDelay(() -> {
                 if (!hasLeader()) {
@@ -167,7 +167,7 @@ public final class Queries {
             if (over) {
                 change.cancel(false);
             }
-            // A member that was cut off meanwhile must not say that nothing has changed.
+            // A member that was partitioned meanwhile must not report that nothing has changed.
             var _ = change.whenComplete((_, _) -> lookSoon(linearizable && change.isCancelled()));
         }
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A whole answer. Immutable, as long as nobody changes the array of its body. */
+/** A complete response. Immutable, as long as its body array is not modified. */
 public final class Reply {
 
     /** Success without a body. */
@@ -48,7 +48,7 @@ public final class Reply {
         return new Reply(200, Map.of(TYPE, JSON), COMPACT.writeValueAsBytes(body));
     }
 
-    /** Returns success with JSON that is written piece by piece, for what may be large. */
+    /** Returns success with streamed JSON, for potentially large bodies. */
     public static Reply written(Consumer<JsonGenerator> content) {
         return new Reply(200, Map.of(TYPE, JSON), write(COMPACT, content));
     }
@@ -63,7 +63,7 @@ public final class Reply {
         return raw(text.getBytes(UTF_8)).withStatus(status);
     }
 
-    /** Returns success with bytes, which no browser takes for a page. */
+    /** Returns success with raw bytes, which no browser renders as a page. */
     public static Reply raw(byte[] body) {
         return new Reply(200, Map.of(TYPE, "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"), body);
     }

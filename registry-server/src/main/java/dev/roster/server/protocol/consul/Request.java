@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** What a client asks of an {@link Endpoint}. A value of the wrong form is refused with a {@link ConsulError} when it is read. */
+/** A request to an {@link Endpoint}. A malformed value is rejected with a {@link ConsulError} when it is read. */
 public final class Request {
 
     private final HttpExchange exchange;
@@ -30,7 +30,7 @@ public final class Request {
         return rest;
     }
 
-    /** Returns the {@link #rest}, and refuses an empty one with these words. */
+    /** Returns the {@link #rest}, and rejects an empty one with this message. */
     public String requireRest(String refusal) {
         if (rest.isEmpty()) {
             throw new ConsulError(400, refusal);
@@ -62,7 +62,7 @@ public final class Request {
         };
     }
 
-    /** Reads a number of 64 bits without a sign, 0 if it is absent. */
+    /** Reads an unsigned 64-bit number, 0 if it is absent. */
     public long unsigned(String name) {
         return has(name) ? parseUnsigned(name, text(name)) : 0;
     }
@@ -75,12 +75,12 @@ public final class Request {
         }
     }
 
-    /** Tells whether the client takes whatever this member has. */
+    /** Returns whether the client accepts stale data. */
     public boolean isStale() {
         return has("stale");
     }
 
-    /** Tells whether the client asks for all that was acknowledged to anybody. */
+    /** Returns whether the client asks for a linearizable read. */
     public boolean isConsistent() {
         return has("consistent");
     }
@@ -105,7 +105,7 @@ public final class Request {
         return exchange.address();
     }
 
-    /** Returns the index that the client has seen, 0 for none. Spring Cloud Consul says -1 for that. */
+    /** Returns the index that the client has seen, 0 for none. Spring Cloud Consul sends -1 for that. */
     long index() {
         return text("index").isEmpty() || text("index").equals("-1") ? 0 : unsigned("index");
     }

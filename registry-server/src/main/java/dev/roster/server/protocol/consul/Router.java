@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Takes requests through the gate to their endpoints, and sends what comes of them. It reads the parameters that all have. */
+/** Routes requests through the call pipeline to their endpoints, checks common parameters, and sends responses. */
 public final class Router {
 
     private final CallPipeline gate;
     private final String datacenter;
 
-    /** Makes it for the one datacenter that there is. */
+    /** Creates a router for the only datacenter. */
     public Router(CallPipeline gate, String datacenter) {
         this.gate = gate;
         this.datacenter = datacenter;
@@ -34,7 +34,7 @@ public final class Router {
         return gate.namespace();
     }
 
-    /** Returns what serves endpoints on Consul's port. All methods of a path come in one call. */
+    /** Returns the routes for endpoints on Consul's port. All methods of a path must be passed in one call. */
     public Routes routes(List<Endpoint> endpoints) {
         Map<String, HttpHandler> handlers = new HashMap<>();
         endpoints.stream().collect(Collectors.groupingBy(Endpoint::path))

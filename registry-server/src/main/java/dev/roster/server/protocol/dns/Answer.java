@@ -9,10 +9,10 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 
 /**
- * What is said to a question, before it is cut to size.
+ * The answer to a DNS question, before truncation.
  *
- * @param code of {@link Rcode}
- * @param authoritative whether it is about one of our names
+ * @param code an {@link Rcode}
+ * @param authoritative whether the name is in our zone
  */
 record Answer(int code, boolean authoritative, List<Record> records, List<Record> authority, List<Record> additional) {
 
@@ -24,7 +24,7 @@ record Answer(int code, boolean authoritative, List<Record> records, List<Record
         return new Answer(Rcode.NOERROR, true, records, List.of(), additional);
     }
 
-    /** Returns the name at which it ends, if that is still to be resolved. */
+    /** Returns the target of a final CNAME that has yet to be resolved. */
     Optional<Name> alias() {
         return !records.isEmpty() && records.getLast() instanceof CNAMERecord alias
                 ? Optional.of(alias.getTarget())

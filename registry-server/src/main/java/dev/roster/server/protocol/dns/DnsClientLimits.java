@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Who is answered, and how often by UDP. The sender of a datagram can be forged, so that its answer floods somebody else. Thread-safe.
+ * The network allowlist and the UDP rate limit. A datagram's sender can be spoofed, to flood a victim with responses.
+ * Thread-safe.
  */
 public final class DnsClientLimits {
 
-    /** Addresses share so many counters by their hash, so that forged ones take no memory. */
+    /** Addresses share this many counters by hash, so that spoofed ones take no memory. */
     private static final int COUNTERS = 16_381;
 
     private final List<AddressRange> networks;
@@ -22,11 +23,11 @@ public final class DnsClientLimits {
     private long second;
 
     /**
-     * Makes it.
+     * Creates the limits.
      *
-     * @param networks where they may be; empty for loopback alone
-     * @param udpRate most answers by UDP that an address beyond loopback gets in a second
-     * @param nanos a clock that never runs back
+     * @param networks the allowed client networks; empty for loopback only
+     * @param udpRate maximum UDP responses per second to a non-loopback address
+     * @param nanos a monotonic clock
      */
     public DnsClientLimits(List<AddressRange> networks, int udpRate, LongSupplier nanos) {
         this.networks = List.copyOf(networks);

@@ -18,12 +18,12 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /**
- * The resolvers that are asked for the names of others, one after another, beginning with the one that answered last. They get a new
- * query with nothing of the client's but name and type. Nothing is cached. Thread-safe; never blocks.
+ * The upstream resolvers for names outside the zone, tried in turn, starting with the one that responded last. They get
+ * a new query with only the client's name and type. Nothing is cached. Thread-safe; never blocks.
  */
 public final class Forwarders {
 
-    /** Most questions on their way, each with a socket. This also ends a loop with a resolver that forwards to us. */
+    /** Maximum queries in flight, each with a socket. This also ends a loop with a resolver that forwards to us. */
     static final int MAX_PENDING = 256;
 
     /** For each resolver: clients commonly wait 5 s, which leaves time for a second one. */
@@ -37,7 +37,7 @@ public final class Forwarders {
         this.resolvers = List.copyOf(resolvers);
     }
 
-    /** Returns those at some addresses, perhaps none. They are asked by UDP, and by TCP for what is too large. */
+    /** Returns forwarders for some addresses, possibly none. They use UDP, and TCP for large responses. */
     public static Forwarders at(List<InetSocketAddress> addresses) {
         return new Forwarders(addresses.stream().map(Forwarders::resolver).toList());
     }

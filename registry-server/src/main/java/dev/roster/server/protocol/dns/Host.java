@@ -31,7 +31,10 @@ sealed interface Host {
         return address == null ? name(text, Name.root).map(Named::new) : Optional.of(new Numeric(address));
     }
 
-    /** Returns the host of an instance. Clients of Eureka tell an address beside their name, which often only they resolve. */
+    /**
+     * Returns the host of an instance. Prefers the IP address of a Eureka client: its host name often resolves only
+     * locally.
+     */
     static Optional<Host> of(RegisteredInstance instance) {
         Optional<Host> declared = of(instance.registration().endpoint().host());
         return declared.filter(Numeric.class::isInstance)

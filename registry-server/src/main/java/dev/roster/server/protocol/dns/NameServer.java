@@ -40,9 +40,9 @@ public final class NameServer {
     private record Series(boolean byUdp, String outcome) {}
 
     /**
-     * Makes it.
+     * Creates the server.
      *
-     * @param failures is told why a query has got {@code SERVFAIL} from the zone
+     * @param failures receives the cause when the zone fails a query with {@code SERVFAIL}
      */
     public NameServer(Zone zone, Forwarders forwarders, DnsClientLimits askers, Consumer<Throwable> failures,
             MeterRegistry meters) {
@@ -61,7 +61,7 @@ public final class NameServer {
                 }));
     }
 
-    /** A stranger is told once that it is refused, and cannot keep its connection by asking on. */
+    /** A client outside the allowed networks gets one REFUSED, and cannot keep its connection with more queries. */
     private Frames.Handler accept(FramedConnection connection) {
         InetAddress from = InetAddress.ofLiteral(connection.peer().address());
         return message -> {
@@ -72,7 +72,7 @@ public final class NameServer {
         };
     }
 
-    /** Gives a message its reply, if it is to have one. */
+    /** Sends the reply to a message, unless it is ignored. */
     CompletableFuture<?> serve(InetAddress from, byte[] message, boolean byUdp, Consumer<byte[]> reply) {
         Optional<Query> query = Query.read(message, byUdp);
         if (query.isEmpty()) {
@@ -102,7 +102,7 @@ public final class NameServer {
                 });
     }
 
-    /** Aliases are followed here, since the resolvers within programs do not. */
+    /** Follows aliases here, since stub resolvers do not. */
     private CompletableFuture<Answer> resolve(Query query, Name name, int aliasesLeft) {
         Answer own = zone.answer(name, query.type(), query.maxBytes()).orElse(null);
         if (own == null) {

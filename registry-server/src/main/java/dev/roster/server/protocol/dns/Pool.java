@@ -40,7 +40,7 @@ record Pool(List<Target> targets, Map<Integer, List<Host.Numeric>> addresses, Li
         return addresses.getOrDefault(type, List.of());
     }
 
-    /** Draws some in random order: a shuffle by Fisher and Yates that ends early and notes only its swaps. */
+    /** Draws a random sample: a partial Fisher-Yates shuffle that records only its swaps. */
     static <T> List<T> sample(List<T> all, int most, RandomGenerator random) {
         Map<Integer, Integer> swapped = new HashMap<>();
         List<T> drawn = new ArrayList<>();

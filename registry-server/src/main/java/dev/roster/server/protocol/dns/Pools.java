@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Keeps the pools of each service until it changes. Only tags that instances have take room. Thread-safe. */
+/** Caches the pools of each service until it changes. Only tags that instances have use memory. Thread-safe. */
 final class Pools {
 
     private static final Pool EMPTY = Pool.of(List.of());

@@ -17,14 +17,14 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * A message of a client, which says how its answer has to look.
+ * A client's message, which determines the form of its response.
  *
  * @param message only the header if the rest is malformed
  * @param bytes its size
  */
 record Query(Message message, int bytes, boolean byUdp) {
 
-    /** Most that passes every link of IPv6 in one piece. Fragments get lost, and can be forged. */
+    /** The largest payload that no IPv6 link fragments. Fragments get lost, and can be forged. */
     static final int MAX_UDP_BYTES = 1232;
 
     /** What every client takes (RFC 1035, section 4.2.1). */
@@ -36,7 +36,9 @@ record Query(Message message, int bytes, boolean byUdp) {
     /** One for EDNS, and a signature, which is ignored. */
     private static final int MAX_ADDITIONAL = 2;
 
-    /** Reads one; empty for what has no header or is an answer, so that two servers cannot be set to answer each other. */
+    /**
+     * Parses a query; empty for a message without a header or a response, so that two servers cannot be made to loop.
+     */
     static Optional<Query> read(byte[] bytes, boolean byUdp) {
         try {
             Header header = new Header(bytes);
@@ -56,7 +58,7 @@ record Query(Message message, int bytes, boolean byUdp) {
         try {
             return isQuestion ? new Message(bytes) : bare;
         } catch (IOException | RuntimeException e) {
-            // The readers of some types of records refuse their data with unchecked exceptions.
+            // The parsers of some record types throw unchecked exceptions for bad data.
             return bare;
         }
     }
@@ -111,7 +113,10 @@ record Query(Message message, int bytes, boolean byUdp) {
         return small(reply);
     }
 
-    /** Returns as much of an answer as fits. Additional records go first, and their loss is no truncation (RFC 2181, section 9). */
+    /**
+     * Returns as much of an answer as fits. Additional records are dropped first, and their loss is no truncation (RFC
+     * 2181, section 9).
+     */
     byte[] reply(Answer answer, boolean recursionAvailable) {
         Message reply = emptyReply(answer.code());
         if (answer.authoritative()) {
@@ -152,7 +157,7 @@ record Query(Message message, int bytes, boolean byUdp) {
         return records.subList(0, count);
     }
 
-    /** A name that came compressed is longer when it is repeated. */
+    /** Drops the question if needed: a name that arrived compressed is longer when it is echoed. */
     private byte[] small(Message reply) {
         if (reply.toWire().length > bytes) {
             reply.removeAllRecords(Section.QUESTION);

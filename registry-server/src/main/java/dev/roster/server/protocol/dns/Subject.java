@@ -18,7 +18,7 @@ sealed interface Subject {
     /** The name server of the domain. */
     record NameServer() implements Subject {}
 
-    /** A name that only has names below it. A resolver that is told it does not exist denies those too (RFC 8020). */
+    /** An empty non-terminal. After NXDOMAIN a resolver would also deny the names below it (RFC 8020). */
     record Branch() implements Subject {}
 
     /** A name of no known form. */

@@ -51,9 +51,9 @@ public final class Zone {
     private final Pools pools;
 
     /**
-     * Makes it.
+     * Creates the zone.
      *
-     * @param snapshots gives the services that DNS may tell of; throws while they are not known
+     * @param snapshots gives the services that DNS may expose; throws while they are not known
      * @param ownHost where clients reach this member
      * @param random gives a generator for the calling thread
      */
@@ -68,9 +68,9 @@ public final class Zone {
     }
 
     /**
-     * Answers a question; empty if the name is somebody else's.
+     * Answers a question; empty if the name is outside the zone.
      *
-     * @param maxBytes size of the message; instances that cannot fit are left out, all but enough to overfill it
+     * @param maxBytes size of the message; only enough instances to overfill it are selected
      */
     Optional<Answer> answer(Name name, int type, int maxBytes) {
         int most = Math.min(rules.maxAnswers(), maxBytes / MIN_RECORD_BYTES);
@@ -169,7 +169,7 @@ public final class Zone {
             return found(Nodes.hostOf(instance).map(host -> host.asRecord(name, ttl)).stream());
         }
 
-        /** From bytes, since the library reads escapes in strings and refuses long ones. */
+        /** From bytes, since the library reads escapes in strings and rejects long ones. */
         private Record text(String text) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             ByteArrayOutputStream strings = new ByteArrayOutputStream();

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What the operator says of the names.
+ * The settings of the zone.
  *
- * @param domains below which they are, each short enough for an address and the datacenter before it
+ * @param domains the zone's domains, each short enough for an address and the datacenter before it
  * @param ttl of all records, but for those of {@code serviceTtl}
- * @param serviceTtl by the name of a service, or the beginning of names and {@code *}
- * @param negativeTtl how long resolvers may remember that there is nothing
+ * @param serviceTtl by the name of a service, or a prefix followed by {@code *}
+ * @param negativeTtl how long resolvers may cache a negative answer
  * @param onlyPassing whether instances must be up, without a warning
- * @param maxAnswers most instances in an answer
+ * @param maxAnswers maximum instances in an answer
  */
 public record ZoneRules(List<String> domains, String datacenter, Duration ttl, Map<String, Duration> serviceTtl,
         Duration negativeTtl, boolean onlyPassing, int maxAnswers) {
@@ -25,7 +25,7 @@ public record ZoneRules(List<String> domains, String datacenter, Duration ttl, M
                 entry -> ForeignNames.fold(entry.getKey()), Map.Entry::getValue, (first, _) -> first));
     }
 
-    /** Returns the time for a name in lower case: its own, else that of its longest beginning. */
+    /** Returns the TTL for a lower-case service name: its own, else that of its longest prefix. */
     long ttlSeconds(String service) {
         Duration found = serviceTtl.get(service);
         for (int end = service.length(); found == null && end >= 0 && !serviceTtl.isEmpty(); end--) {

@@ -1,12 +1,12 @@
 package dev.roster.server.protocol.etcd;
 
-/** Why a request about users, roles or members was refused. Nothing was changed. */
+/** Why a request about users, roles or members was rejected. Nothing was changed. */
 public final class AdminException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    /** The refusals that etcd has, with the texts by which clients of its API v3 know them. */
+    /** etcd's errors, with the exact texts that its v3 clients match. */
     public enum Reason {
         /** A new user has no name. */
         USER_NAME_EMPTY("user name is empty"),
@@ -34,11 +34,11 @@ public final class AdminException extends RuntimeException {
         INVALID_URLS("given member URLs are invalid"),
         /** The member has a vote already. */
         NOT_A_LEARNER("can only promote a learner member"),
-        /** The learner is away, or lacks too much of the log. */
+        /** The learner is unreachable, or lacks too much of the log. */
         LEARNER_NOT_READY("can only promote a learner member which is in sync with leader"),
-        /** Those that answer would be no majority. */
+        /** The reachable members would not be a majority. */
         MAJORITY_AT_RISK("re-configuration failed due to not enough started members"),
-        /** Who is to lead is no voter. */
+        /** The transfer target is not a voter. */
         BAD_TRANSFEREE("bad leader transferee"),
         /** Roster does not do it, or not now; the message says why. */
         UNSUPPORTED("not capable");
@@ -59,17 +59,16 @@ public final class AdminException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Refuses in Roster's own words, which say why and what to do. */
+    /** Returns an error with Roster's own message, which says why and what to do. */
     public static AdminException unsupported(String sentence) {
         return new AdminException(Reason.UNSUPPORTED, "roster: " + sentence);
     }
 
-    /** Refuses a permission to write without one to read. */
+    /** Returns the error for a write permission without read permission. */
     public static AdminException writeOnly() {
         return unsupported("whoever may write keys may read them too; grant readwrite if that is meant");
     }
 
-    /** Returns why. */
     public Reason reason() {
         return reason;
     }

@@ -20,10 +20,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Roster's members as etcd's. Changes are for admins of the whole server. May be used by any thread; methods wait. */
+/** Maps Roster's members to etcd's. Changes require a server-wide admin. Thread-safe; methods block. */
 public final class EtcdMembers {
 
-    /** The release of etcd that members answer like. Clients choose calls and paths by it, so it is not Roster's own. */
+    /** The etcd version that members report. Clients select calls and paths by it, so it is not Roster's own. */
     public static final String VERSION = "3.4.23";
 
     private static final Pattern URL = Pattern.compile("(https?|unixs?)://[^/\\s]+:\\d+");
@@ -35,9 +35,10 @@ public final class EtcdMembers {
     /**
      * A member.
      *
-     * @param name empty if it was never heard from, by which clients tell that it has not started
-     * @param peerUrls its member port, written as etcd's tools expect though no HTTP is spoken there; empty if it was never heard from
-     * @param clientUrls empty if it has never told where it serves etcd's clients
+     * @param name empty if it has never been seen, which clients read as not started
+     * @param peerUrls its member port, as the URL that etcd's tools expect, though it serves no HTTP; empty if it has
+     *     never been seen
+     * @param clientUrls empty if it has never reported its etcd client URL
      */
     public record Member(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
 
@@ -48,14 +49,13 @@ public final class EtcdMembers {
         }
     }
 
-    /** Makes it. */
     public EtcdMembers(ClusterView cluster, Members members, ClientUrls clientUrls) {
         this.cluster = cluster;
         this.members = members;
         this.clientUrls = clientUrls;
     }
 
-    /** Lists the members by id. It takes no right, since clients find their servers by it. */
+    /** Lists the members by id. Needs no permission, since clients discover their servers with it. */
     public List<Member> list() {
         List<ClusterMember> all = cluster.state().members();
         Map<String, String> urls = clientUrls.of(all);
@@ -69,7 +69,7 @@ public final class EtcdMembers {
         return list().stream().filter(member -> leader != null && member.id() == Ids.member(leader)).findFirst();
     }
 
-    /** Returns why no member is added: etcd's request has addresses alone, and Roster knows members by name. */
+    /** Returns the error for adding a member: etcd's request has only addresses, and Roster needs a name. */
     public AdminException refusalToAdd(Caller caller, List<String> peerUrls) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return flawOf(peerUrls).orElseGet(() -> AdminException
@@ -77,7 +77,7 @@ public final class EtcdMembers {
                         "a member is added by its name, which etcd's clients do not send; use 'bin/roster members add NAME'"));
     }
 
-    /** Confirms the address that a member has, and refuses any other: addresses are settings. */
+    /** Accepts a member's current address and rejects any other: addresses are set by properties. */
     public void update(Caller caller, long id, List<String> peerUrls) {
         if (!peerUrls(toChange(caller, id, Reason.MEMBER_NOT_FOUND)).equals(peerUrls)) {
             throw flawOf(peerUrls).orElseGet(() -> AdminException
@@ -104,7 +104,7 @@ public final class EtcdMembers {
         if (member.voter()) {
             throw new AdminException(Reason.NOT_A_LEARNER);
         }
-        // Tools try again on this refusal, which is the cure for every conflict that is left.
+        // Tools retry on this error, which resolves every remaining conflict.
         change(() -> members.promote(member.id()), _ -> new AdminException(Reason.LEARNER_NOT_READY));
         AuditContext.note("member " + member.id(), "learner", "voter");
     }

@@ -32,18 +32,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Roster's groups as etcd's roles, and their grants on the keys of one namespace as permissions. A group that may do anything else is shown
- * and never changed, since etcd's clients could not see what they give or destroy. May be used by any thread; methods wait.
+ * Maps Roster's groups to etcd's roles, and their grants on the keys of one namespace to permissions. A group with any
+ * other right is read-only, since etcd's clients could not see what they grant or destroy. Thread-safe; methods block.
  */
 public final class EtcdRoles {
 
     /** The role that is always there, and stands for an admin of the whole server. It hides a group of this name. */
     public static final String ROOT = "root";
 
-    /** Most names in a list, which etcd's API cannot page; less than a megabyte. */
+    /** Maximum names in a list, which etcd's API cannot page; less than a megabyte. */
     static final int MAX_LISTED = 10_000;
 
-    /** How often a change is tried that others overtake. */
+    /** Attempts of a change under contention. */
     private static final int ATTEMPTS = 16;
 
     private final NamespaceName namespace;
@@ -52,10 +52,10 @@ public final class EtcdRoles {
     private final ReadFence fence;
 
     /**
-     * Allows to read some keys.
+     * Read access to some keys.
      *
      * @param keys a key, a prefix or all keys
-     * @param writes whether it allows to write them too
+     * @param writes whether it includes write access
      */
     public record Permission(KeyRange keys, boolean writes) {
 
@@ -70,7 +70,7 @@ public final class EtcdRoles {
         }
     }
 
-    /** Makes it for the namespace in which etcd's clients work. */
+    /** Takes the namespace in which etcd's clients work. */
     public EtcdRoles(NamespaceName namespace, Groups groups, Grants grants, ReadFence fence) {
         this.namespace = namespace;
         this.groups = groups;
@@ -84,7 +84,7 @@ public final class EtcdRoles {
         return names(whole(groups.list(caller, MAX_LISTED, null)), true);
     }
 
-    /** Makes a role without permissions. Scripts begin by making {@link #ROOT}, which changes nothing. */
+    /** Creates a role without permissions. Scripts start by creating {@link #ROOT}, which is a no-op. */
     public void add(Caller caller, String role) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (role.isEmpty()) {
@@ -105,7 +105,7 @@ public final class EtcdRoles {
         attempt(caller, role, (group, _) -> groups.delete(caller, group.name()));
     }
 
-    /** Returns what a role may do to keys, ordered by key; to an admin, and to whoever has it. */
+    /** Returns a role's permissions, ordered by key. Allowed for admins and for holders of the role. */
     public List<Permission> permissions(Caller caller, String role) {
         if (role.equals(ROOT)) {
             caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
@@ -139,7 +139,7 @@ public final class EtcdRoles {
     /**
      * Changes the permissions of a role, all or none. The grants behind those that stay are left as they are.
      *
-     * @param edit may be asked several times
+     * @param edit may be called several times
      */
     public void change(Caller caller, String role, UnaryOperator<List<Permission>> edit) {
         attempt(caller, role, (group, granted) -> {
@@ -170,7 +170,7 @@ public final class EtcdRoles {
         });
     }
 
-    /** Returns a list, unless it was cut. */
+    /** Returns a list, and fails if it was truncated. */
     static <T> List<T> whole(Slice<T> slice) {
         if (slice.last() != null) {
             throw AdminException
@@ -179,7 +179,7 @@ public final class EtcdRoles {
         return slice.items();
     }
 
-    /** Tries a change of a group, which is given with what it was granted, until nobody overtakes it. */
+    /** Applies a change to a group and its grants, retrying on conflicts. */
     private void attempt(Caller caller, String role, BiConsumer<Group, Optional<Granted>> change) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (role.equals(ROOT)) {

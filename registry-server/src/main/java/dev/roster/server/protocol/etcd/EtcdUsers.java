@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roster's users as etcd's. Every change is for admins of the whole server, and none makes one: a new user may do nothing, whatever their
- * name, and gets rights on keys alone. May be used by any thread; methods that take a name or list wait.
+ * Maps Roster's users to etcd's. Every change requires a server-wide admin, and none creates one: a new user has no
+ * rights, whatever the name, and can only get rights on keys. Thread-safe; methods that take a name or list block.
  */
 public final class EtcdUsers {
 
@@ -24,17 +24,16 @@ public final class EtcdUsers {
     private final ReadFence fence;
     private final SignIn signIn;
 
-    /** Whether clients have to say who they are. Settings decide it, never a client. */
+    /** Whether clients must authenticate. Set by properties, never by a client. */
     public enum SignIn {
         /** Security is switched off. */
         OFF,
-        /** Those who don't have the anonymous role. */
+        /** Unauthenticated clients get the anonymous role. */
         OPTIONAL,
-        /** Those who don't are refused. */
+        /** Unauthenticated clients are denied. */
         REQUIRED
     }
 
-    /** Makes it. */
     public EtcdUsers(Users users, EtcdRoles roles, ReadFence fence, SignIn signIn) {
         this.users = users;
         this.roles = roles;
@@ -42,12 +41,12 @@ public final class EtcdUsers {
         this.signIn = signIn;
     }
 
-    /** Tells whether credentials are looked at. */
+    /** Returns whether credentials are checked. */
     public boolean isEnabled() {
         return signIn != SignIn.OFF;
     }
 
-    /** Confirms that nobody gets in without credentials, or says which setting lets them. */
+    /** Succeeds if authentication is required; otherwise fails, naming the property to change. */
     public void enable(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (signIn != SignIn.REQUIRED) {
@@ -56,7 +55,7 @@ public final class EtcdUsers {
         }
     }
 
-    /** Confirms that security is switched off, or says how clients get in without credentials. */
+    /** Succeeds if security is off; otherwise fails, naming the property for anonymous access. */
     public void disable(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (isEnabled()) {
@@ -72,13 +71,13 @@ public final class EtcdUsers {
                 .toList();
     }
 
-    /** Returns the roles of a user by name; to an admin, and to the user. */
+    /** Returns a user's roles by name. Allowed for admins and for that user. */
     public List<String> rolesOf(Caller caller, String user) {
         return roles.of(caller, get(caller, user));
     }
 
     /**
-     * Makes a user without roles.
+     * Creates a user without roles.
      *
      * @param password null for one who cannot sign in until they get a password
      */
@@ -101,7 +100,7 @@ public final class EtcdUsers {
         }
     }
 
-    /** Gives a user another password, which ends their tickets. */
+    /** Changes a user's password, which invalidates their tickets. */
     public void changePassword(Caller caller, String user, String password) {
         users.put(caller, toChange(caller, user).name(), null, password);
     }

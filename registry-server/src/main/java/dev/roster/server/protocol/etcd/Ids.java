@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The numbers by which etcd's clients know members and clusters. They follow from the names, so all members agree on them, for good. Each is
- * positive and has 16 hexadecimal digits, whether a client takes it as signed or not.
+ * The numeric ids of members and clusters for etcd's clients. They are derived from names, so they are stable and equal
+ * on all members. Each is positive and has 16 hexadecimal digits, whether read as signed or unsigned.
  */
 public final class Ids {
 

@@ -1,6 +1,7 @@
 /**
- * What both versions of etcd's API share: Roster's members, users, groups and grants as etcd's members, users, roles and permissions. It
- * knows no wire format. What Roster has no equal for is refused with the reason, never widened or feigned.
+ * What both versions of etcd's API share: Roster's members, users, groups and grants as etcd's members, users, roles
+ * and permissions. It knows no wire format. Anything without an equivalent in Roster is rejected with the reason, never
+ * widened or faked.
  */
 @NullMarked
 package dev.roster.server.protocol.etcd;

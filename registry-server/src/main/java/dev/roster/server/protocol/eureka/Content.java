@@ -14,8 +14,8 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document that is ready to be sent any number of times. It is compressed while it is written, and a large one never exists in any
- * other form: for a client without gzip it is unpacked piece by piece, as fast as that client reads.
+ * A document that is ready to be sent any number of times. It is compressed while it is written, and a large one never
+ * exists in any other form: for a client without gzip it is decompressed in chunks, as fast as that client reads.
  */
 final class Content implements Reply {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a client of Eureka says of its instance and Roster has no word for. It is kept in the instance's origin, unless it has its usual
- * value. Labels and usual values are therefore part of the stored data, and never change.
+ * The fields of a Eureka instance that Roster has no equivalent for. They are stored in the instance's origin, unless
+ * they have their default value. Labels and defaults are therefore part of the stored data, and must never change.
  */
 enum Detail {
     /** The address, which may differ from the host. */
@@ -42,7 +42,7 @@ enum Detail {
     /** What the labels of the data center's metadata begin with. */
     static final String DATA_CENTER_PREFIX = "dataCenter.";
 
-    /** Optional texts that pass through as they are, in the order of Eureka's answers. */
+    /** Optional texts that pass through as they are, in the order of Eureka's responses. */
     static final List<Detail> TEXTS = List.of(GROUP, HOME_PAGE, STATUS_PAGE, HEALTH_PAGE, SECURE_HEALTH_PAGE, VIP,
             SECURE_VIP);
 
@@ -67,7 +67,7 @@ enum Detail {
         return origin == null ? usual : in(origin.details());
     }
 
-    /** Sets it; an empty text stands for the usual value. */
+    /** Sets it; an empty text means the default. */
     void put(Map<String, String> details, Object value) {
         String text = value.toString();
         if (text.isEmpty() || text.equals(usual)) {

@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes an answer piece by piece. Eureka's JSON is a translation of its XML, so one sequence of calls makes either. */
+/** A streaming response writer. Eureka's JSON is a translation of its XML, so one sequence of calls produces either. */
 sealed interface Document extends AutoCloseable permits JsonDocument, XmlDocument {
 
     /** The forms of a document. */

@@ -25,7 +25,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Eureka's REST API: which call a request is, and its way through the gate. */
+/** Eureka's REST API: routes requests through the call pipeline. */
 public final class Eureka implements HttpHandler {
 
     private final CallPipeline gate;
@@ -38,10 +38,10 @@ public final class Eureka implements HttpHandler {
 
     private record Call(Operation operation, BiFunction<Caller, Request, CompletableFuture<Reply>> work) {}
 
-    /** Where answers are made. Each runs one task at a time, and rejects tasks when too many wait. */
+    /** The executors that build responses. Each runs one task at a time, and rejects tasks when too many wait. */
     public record Lanes(Executor fullFetches, Executor others) {}
 
-    /** Makes the API for the namespace of a gate, which must be that of the index. */
+    /** Creates the API for the pipeline's namespace, which must be that of the index. */
     public Eureka(CallPipeline gate, ServiceCatalog catalog, RegistryIndex index, ClusterView cluster, Lanes lanes,
             InstantSource clock,
             MeterRegistry meters) {

@@ -41,7 +41,7 @@ record EurekaInstance(ForeignRegistration declared, Status status, Map<String, S
         details = Map.copyOf(details);
     }
 
-    /** Returns what was said of an instance by this protocol; empty if it has registered by another. */
+    /** Returns the Eureka registration of an instance; empty if it registered through another protocol. */
     static Optional<EurekaInstance> of(RegisteredInstance instance) {
         return Optional.ofNullable(instance.origin(PROTOCOL))
                 .map(origin -> new EurekaInstance(ForeignRegistration.of(instance), Status.saidBy(instance),
@@ -79,8 +79,8 @@ record EurekaInstance(ForeignRegistration declared, Status status, Map<String, S
     }
 
     /**
-     * Returns what is registered when this arrives. A late request loses against a newer one. An instance that says it cannot serve is
-     * believed; between {@code UP} and {@code OUT_OF_SERVICE} the override decides, else what the server has.
+     * Merges this registration with the existing one. A late request loses to a newer one. A status that means "cannot
+     * serve" is accepted; between {@code UP} and {@code OUT_OF_SERVICE} the override decides, else the server's status.
      */
     EurekaInstance arrivingAt(@Nullable EurekaInstance present) {
         if (present != null && present.number(Detail.DIRTY_AT) > number(Detail.DIRTY_AT)) {
@@ -125,7 +125,7 @@ record EurekaInstance(ForeignRegistration declared, Status status, Map<String, S
                 tagged.origin(PROTOCOL, kept, aliases));
     }
 
-    /** Eureka waits twice the lease, so clients whose lease is as long as the pause between their heartbeats work there. */
+    /** Eureka waits twice the lease, so clients whose lease equals their heartbeat interval work there. */
     private Duration ttl() {
         long lease = number(Detail.LEASE_SECONDS);
         long pause = number(Detail.RENEWAL_SECONDS);

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads the instance of a registration. Clients in other languages write numbers and booleans as texts, so both are taken. Whatever
- * Eureka's clients could not read back is refused: one such instance would make the whole registry unreadable for them.
+ * Reads the instance of a registration. Clients in other languages send numbers and booleans as strings, so both are
+ * accepted. Anything that Eureka's clients could not read back is rejected: one such instance would make the entire
+ * registry unreadable for them.
  */
 final class InstanceReader {
 
@@ -42,7 +43,7 @@ final class InstanceReader {
      * Reads an instance.
      *
      * @param app the application that the path names
-     * @param now stands for the time of its last change if it tells none
+     * @param now the default for the time of its last change
      */
     static EurekaInstance read(String app, JsonNode instance, Instant now) {
         if (!instance.isObject()) {
@@ -91,7 +92,9 @@ final class InstanceReader {
                 status("status", Status.UP), details);
     }
 
-    /** Clients send the application in upper case. Only the VIP still has the spelling by which other applications ask. */
+    /**
+     * Clients send the application in upper case. Only the VIP still has the spelling that other applications look up.
+     */
     private String service(String app) {
         return EurekaInstance.split(Detail.VIP.in(details)).filter(app::equalsIgnoreCase).findFirst()
                 .orElse(app.toLowerCase(Locale.ROOT));

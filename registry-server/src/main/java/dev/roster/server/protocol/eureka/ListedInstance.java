@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * An instance of any origin as Eureka's clients are told of it.
+ * An instance of any origin as Eureka's clients see it.
  *
- * @param isGone whether a delta tells of its removal
+ * @param isGone whether a delta reports its removal
  */
 record ListedInstance(RegisteredInstance instance, Status status, boolean isGone) {
 
     /**
-     * Lists an instance. Clients call every instance that is {@code UP} and no other, so that is the status of just those that Roster's
-     * own clients call.
+     * Lists an instance. Clients call exactly the instances that are {@code UP}, so that status is given to exactly
+     * those that Roster's own clients call.
      */
     static ListedInstance of(RegisteredInstance instance, boolean isCallable) {
         Status status = statusOf(instance);
@@ -43,7 +43,7 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
         return service().toUpperCase(Locale.ROOT);
     }
 
-    /** Ids as other protocols spell them need not be unique in a service, so their instances go by Roster's. */
+    /** Ids of other protocols need not be unique in a service, so their instances use Roster's id. */
     String id() {
         Origin origin = instance.origin(EurekaInstance.PROTOCOL);
         return origin == null ? instance.key().id().value() : origin.declared().id();
@@ -55,7 +55,7 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
         return EurekaInstance.split(vips).anyMatch(vip::equalsIgnoreCase);
     }
 
-    /** Returns what it has said of itself, or would have as a client of Eureka, with what Roster's operators have decided. */
+    /** Returns its Eureka registration, or one derived from another origin, with operators' overrides applied. */
     EurekaInstance shown() {
         ForeignRegistration declared = ForeignRegistration.shown(instance);
         Map<String, String> metadata = new HashMap<>(declared.metadata());
@@ -114,7 +114,7 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
         return details;
     }
 
-    /** Clients would take a name with commas for several, on which the instance has no right. */
+    /** Clients would split a name with commas into several VIPs, to which the instance has no right. */
     private String vip() {
         return service().contains(",") ? instance.key().service().name().value() : service();
     }

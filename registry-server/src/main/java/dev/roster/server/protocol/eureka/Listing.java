@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a read is answered with. Its fields are Eureka's and no more: Spring's client fails on one that it does not know. */
+/** The body of a read. It has only Eureka's fields: Spring's client fails on an unknown one. */
 sealed interface Listing {
 
     void write(Document document);
@@ -20,7 +20,7 @@ sealed interface Listing {
     /**
      * Several applications.
      *
-     * @param hash what a client counts once it has taken this in, such as {@code DOWN_1_UP_3_}
+     * @param hash the status counts that a client computes after applying this, such as {@code DOWN_1_UP_3_}
      */
     record Applications(long version, String hash, List<Application> applications) implements Listing {
 
@@ -54,7 +54,7 @@ sealed interface Listing {
     /**
      * One application.
      *
-     * @param instances by id, in the order of the answer
+     * @param instances by id, in the order of the response
      * @param counts how many of them have each status
      */
     record Application(String name, Map<String, ListedInstance> instances,

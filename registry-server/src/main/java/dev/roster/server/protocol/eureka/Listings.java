@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds in a snapshot of the registry what a question asks for. Services whose names differ only in case are one application, since
+ * Evaluates queries on a snapshot of the registry. Services whose names differ only in case are one application, since
  * Eureka's clients cannot tell them apart. Thread-safe.
  */
 final class Listings {
@@ -33,7 +33,9 @@ final class Listings {
     private final Cache<IndexedService, Listed> byService = Caffeine.newBuilder().weakKeys()
             .executor(Runnable::run).build();
 
-    /** @param dependent instances whose status for clients turns with that of others, so every delta has them */
+    /**
+     * @param dependent instances whose status for clients depends on that of others, so every delta includes them
+     */
     private record Listed(List<Application> applications, List<RegisteredInstance> dependent) {}
 
     /** Returns nothing if there is no such application or instance, or if this member does not know all changes of a delta. */
@@ -52,9 +54,9 @@ final class Listings {
     }
 
     /**
-     * Lists each instance that has changed once, as it is now, so a client may take it in any number of times and from any member.
-     * Removals come last. A client that meets an unknown application adopts it with all that the delta lists of it, and would keep the
-     * removed instances that it has passed by then.
+     * Lists each changed instance once, in its current state, so a delta is idempotent and may come from any member.
+     * Removals come last: a client that meets an unknown application adopts it with all its instances in the delta, and
+     * would keep the removed ones that it has already passed.
      */
     private Applications delta(RegistrySnapshot snapshot, List<RecentChange> changes) {
         Map<String, Application> present = byName(snapshot.services());

@@ -9,15 +9,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whose copy of the registry a delta may not be enough for. Thread-safe.
+ * Decides which clients need a full fetch instead of a delta. Thread-safe.
  *
- * <p>A client does not say what it has, and its hash only counts statuses. If it misses that one instance has replaced another, it calls
- * the dead one for ever. So it is made to fetch everything when it has been away for about as long as a delta goes back, and when its
- * rights have changed. Clients are known only by name and address, which several may share: such a refusal lasts until all of them have
- * polled, and comes every half hour anyway, for what cannot be seen from here.
+ * <p>A client does not report what it has, and its hash only counts statuses. If it misses that one instance has
+ * replaced another, it calls the dead one forever. So a full fetch is forced when it has not polled for about the delta
+ * window, and when its rights have changed. Clients are identified only by name and address, which several may share:
+ * so deltas are denied until all of them have polled, and every half hour anyway, to repair what cannot be detected
+ * here.
  *
- * <p>A client that is new to this member gets deltas. It comes from another member, which has the same changes; and when a member fails,
- * its clients should not all fetch everything at once.
+ * <p>A client that is new to this member gets deltas. It comes from another member, which has the same changes; and
+ * when a member fails, its clients should not all do a full fetch at once.
  */
 final class Pollers {
 
@@ -29,7 +30,7 @@ final class Pollers {
 
     private static final long REPAIR_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-    /** Some 10 MB. One that is forgotten counts as new. */
+    /** About 10 MB. An evicted client counts as new. */
     private static final int MAX_POLLERS = 50_000;
 
     private final LongSupplier nanos;

@@ -10,7 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Decides which reads this member answers. Thread-safe; never blocks. */
+/** Decides which reads this member serves. Thread-safe; never blocks. */
 final class Reads {
 
     private final NamespaceName namespace;
@@ -31,7 +31,7 @@ final class Reads {
     }
 
     CompletableFuture<Reply> answer(Caller caller, RegistryQuery question, Document.Format format) {
-        // A client that is refused keeps its copy; one that is shown nothing forgets every instance.
+        // A client that is denied keeps its copy; one that gets an empty list forgets every instance.
         caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         return switch (question) {
             case RegistryQuery.Delta delta -> delta(caller, delta, format);
@@ -45,8 +45,9 @@ final class Reads {
     }
 
     /**
-     * A client stays with a member for as long as it answers. One that is cut off would say that nothing changes, so it sends clients on.
-     * They have a copy to live by; applications that start have none, which is why all other reads are answered without a leader.
+     * A client stays with a member as long as it responds. A partitioned member would report no changes, so it fails
+     * deltas, and clients move on with their cached copy. Starting applications have no copy, so all other reads are
+     * served without a leader.
      */
     private CompletableFuture<Reply> delta(Caller caller, RegistryQuery.Delta delta, Document.Format format) {
         if (!ready.getAsBoolean()) {

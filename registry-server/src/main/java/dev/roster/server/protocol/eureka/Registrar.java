@@ -24,8 +24,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Registers, renews, changes and cancels instances by Eureka's names for them. Methods wait for the store. They say that an instance is
- * unknown only when the leader confirms it: its client may have registered at another member a moment ago.
+ * Registers, renews, changes and cancels instances by Eureka's names for them. Methods block on the store. They report
+ * an instance as unknown only when the leader confirms it: its client may have registered at another member a moment
+ * ago.
  */
 final class Registrar {
 
@@ -46,7 +47,7 @@ final class Registrar {
         ForeignRegistration declared = arriving.declared();
         InstanceKey key = declared.key(namespace);
         caller.require(Role.APPLICATION, key.service().place());
-        // Clients look instances up by VIP, so who names one gets the traffic of that service.
+        // Clients look instances up by VIP, so claiming one attracts the traffic of that service.
         arriving.otherVips().forEach(
                 vip -> caller.require(Role.APPLICATION, new ServiceKey(namespace, ForeignNames.service(vip)).place()));
         InstanceKey otherSpelling = named(index.current(caller), new Name(declared.service(), declared.id()))
@@ -58,10 +59,10 @@ final class Registrar {
     }
 
     /**
-     * Takes a heartbeat.
+     * Handles a heartbeat.
      *
      * @param dirtyAt when the client last changed its instance
-     * @return false if the client has to register again, since the registry does not have what it has
+     * @return false if the client has to register again, since the registry lacks its current state
      */
     boolean renew(Caller caller, Name name, long dirtyAt) {
         return change(caller, name, instance -> isOurs(instance) && Status.saidBy(instance) != Status.UNKNOWN
@@ -80,7 +81,7 @@ final class Registrar {
                     "Instance " + key
                             + " has not registered as a client of Eureka; override it in Roster's console or API"));
             EurekaInstance after = amendment.apply(before);
-            // Roster's API may have set a status for which Eureka has no word of its own.
+            // Roster's API may have set a status for which Eureka has no equivalent.
             return after.status() == before.status()
                     ? after.registration().withStatus(present.registration().status())
                     : after.registration();

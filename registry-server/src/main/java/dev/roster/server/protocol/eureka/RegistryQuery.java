@@ -3,10 +3,10 @@ package dev.roster.server.protocol.eureka;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import org.jspecify.annotations.Nullable;
 
-/** What a read asks for. Equal questions share an answer. */
+/** A read of the registry. Equal queries share a response. */
 sealed interface RegistryQuery {
 
-    /** Returns a revision that changes whenever the answer may. */
+    /** Returns a revision that changes whenever the response may. */
     default long changedAt(RegistrySnapshot snapshot) {
         return snapshot.changedAt();
     }
@@ -14,7 +14,7 @@ sealed interface RegistryQuery {
     /** The whole registry. */
     record Everything() implements RegistryQuery {}
 
-    /** What has changed of late. */
+    /** The recent changes. */
     record Delta() implements RegistryQuery {}
 
     /** An application. */

@@ -12,23 +12,26 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What is sent for a request. */
+/** A response. */
 @FunctionalInterface
 interface Reply {
 
     Reply OK = status(200);
     Reply REGISTERED = status(204);
 
-    /** Makes a client register again, if it answers a heartbeat. */
+    /** In response to a heartbeat, makes the client register again. */
     Reply NOT_FOUND = status(404);
 
-    /** Makes a client fetch the whole registry in place of a delta. Spring's client would try to read a body, fail, and fetch nothing. */
+    /**
+     * Makes a client fetch the whole registry in place of a delta. It has no body: Spring's client would try to parse
+     * one, fail, and fetch nothing.
+     */
     Reply FETCH_ALL = exchange -> exchange.respond(403, Map.of("Roster-Reason", "No delta now: fetch all applications"),
             new byte[0]);
 
     void send(HttpExchange exchange);
 
-    /** Returns the answer to a request that has failed. It makes a client try the next member. */
+    /** Returns the response to a request that has failed. It makes a client try the next member. */
     static Reply of(ProblemReport problem) {
         int status = problem.kind().status();
         Map<String, String> headers = new HashMap<>(problem.headers());

@@ -28,10 +28,10 @@ record Request(HttpExchange exchange, List<String> segments) {
     /** More than an instance can store, with room for escapes. */
     private static final int MAX_BODY_BYTES = 256 * 1024;
 
-    /** Most characters of a name in the audit log. */
+    /** Maximum characters of a name in the audit log. */
     private static final int MAX_TOLD_CHARACTERS = 200;
 
-    /** The port has refused paths with broken escapes already. */
+    /** The port has already rejected paths with broken escapes. */
     static Request of(HttpExchange exchange) {
         List<String> segments = SLASH.splitAsStream(exchange.rawPath()).filter(segment -> !segment.isEmpty()).skip(1)
                 .dropWhile("v2"::equals).map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), UTF_8)).toList();

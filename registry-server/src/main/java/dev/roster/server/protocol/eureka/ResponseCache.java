@@ -18,21 +18,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each answer once, and keeps it until the registry changes. Thread-safe; never blocks.
+ * Builds each response once, and caches it until the registry changes. Thread-safe; never blocks.
  *
- * <p>Answers are made in two lanes of one thread each, so that full fetches hold up nothing else. A lane always makes an answer from the
- * newest snapshot. That answer serves all requests that were waiting when it was begun, so the work does not grow with the number of
- * clients, however fast the registry changes.
+ * <p>Responses are built in two single-threaded lanes, so that full fetches delay nothing else. A lane always uses the
+ * newest snapshot. Its response serves all requests that were waiting when it was started, so the work does not grow
+ * with the number of clients, however fast the registry changes.
  */
 final class ResponseCache {
 
-    /** Holds the largest registry in both formats, beside thousands of small answers. */
+    /** Holds the largest registry in both formats, beside thousands of small responses. */
     private static final long MAX_BYTES = 32L * 1024 * 1024;
 
-    /** About what the objects around an answer take. */
+    /** Approximate memory overhead of a cache entry. */
     private static final int ENTRY_BYTES = 512;
 
-    /** Changes leave a delta as time passes. Telling them a little longer does no harm. */
+    /** Changes age out of a delta. Reporting them a little longer is harmless. */
     private static final long DELTA_KEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A full fetch is reused for one second per so many instances, even if it is outdated: the next delta makes up for it. */
@@ -44,7 +44,7 @@ final class ResponseCache {
     private final LongSupplier nanos;
     private final Listings listings = new Listings();
 
-    /** Orders requests and the beginnings of answers. */
+    /** Orders requests relative to the starts of builds. */
     private final AtomicLong turns = new AtomicLong();
 
     private final Cache<Key, Made> made = Caffeine.newBuilder().executor(Runnable::run).maximumWeight(MAX_BYTES)
@@ -105,7 +105,7 @@ final class ResponseCache {
         return reply;
     }
 
-    /** The names in a question are as long as its caller likes. No answer counts for so much that it would be made for each request. */
+    /** Includes the query, whose length the caller controls. Capped, so that no response is too heavy to be cached. */
     private static int weigh(Key key, Made answer) {
         long bytes = answer.reply instanceof Content content ? content.bytes() : 0;
         return (int) Math.min(ENTRY_BYTES + 2L * key.question.toString().length() + bytes, MAX_BYTES / 2);

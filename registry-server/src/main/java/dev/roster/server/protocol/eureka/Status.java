@@ -30,7 +30,7 @@ enum Status {
         };
     }
 
-    /** Returns the status that an instance has by itself, whatever Roster's operators have decided. */
+    /** Returns the status that an instance has reported, ignoring Roster's operator overrides. */
     static Status saidBy(RegisteredInstance instance) {
         Status said = of(instance.registration().status());
         return said == DOWN && UNKNOWN.name().equals(Detail.STATUS.of(instance)) ? UNKNOWN : said;

@@ -54,7 +54,9 @@ final class XmlDocument implements Document {
         }
     }
 
-    /** Reads a body into the tree that its JSON would give. A document type is refused, so no entity is ever resolved. */
+    /**
+     * Reads a body into the tree that its JSON would give. A document type is rejected, so no entity is ever resolved.
+     */
     static JsonNode read(byte[] body) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -161,7 +163,7 @@ final class XmlDocument implements Document {
         });
     }
 
-    /** The stream is in memory, so only a mistake of ours makes a step fail. */
+    /** The stream is in memory, so only a bug makes a step fail. */
     private static void write(Step step) {
         try {
             step.run();

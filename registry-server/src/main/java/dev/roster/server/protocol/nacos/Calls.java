@@ -6,17 +6,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A part of what Nacos' ports serve. */
 public interface Calls {
-    /** Returns those of gRPC. */
+    /** Returns the gRPC calls. */
     default List<Call<ObjectNode>> rpcs() {
         return List.of();
     }
 
-    /** Returns those of HTTP. */
+    /** Returns the HTTP calls. */
     default List<Call<Reply>> endpoints() {
         return List.of();
     }
 
-    /** Returns what clients must be told before they make these calls, such as {@code fuzzyWatch}. */
+    /** Returns the abilities to advertise to clients for these calls, such as {@code fuzzyWatch}. */
     default Set<String> abilities() {
         return Set.of();
     }

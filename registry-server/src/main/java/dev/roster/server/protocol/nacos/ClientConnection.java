@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client of gRPC, for as long as its stream is open. When that ends, the client connects again, and repeats its registrations and
- * subscriptions. Public methods may be used by any thread; all else belongs to the thread of the connection.
+ * A gRPC client, for as long as its stream is open. When that ends, the client reconnects and repeats its registrations
+ * and subscriptions. Public methods are thread-safe; all else is confined to the connection's thread.
  */
 public final class ClientConnection {
     private static final Operation STAYING = Operation.read("connection").lasting();
 
-    /** After which a client is asked whether it is there. Java's says something every 5 s. */
+    /** Idle time after which a client is probed. The Java client sends something every 5 s. */
     private static final int ASK_SECONDS = 20;
 
     private static final int GONE_SECONDS = 30;
@@ -50,7 +50,7 @@ public final class ClientConnection {
 
     /** Why a connection has ended. */
     public enum End {
-        /** The client has closed it, or no longer answers. */
+        /** The client has closed it, or no longer responds. */
         CLIENT_GONE,
         /** This member has ended it, so the client is about to come back. */
         RESET
@@ -67,12 +67,12 @@ public final class ClientConnection {
         this.pushes = new Pushes(stream::isReady, push -> stream.sendMessage(Payload.write(push.type(), push.body())));
     }
 
-    /** Returns what tells it from all others, of any member at any time. */
+    /** Returns its id, which is unique across members and restarts. */
     public String id() {
         return id;
     }
 
-    /** Returns what the client has said of itself, such as {@code AppName}. */
+    /** Returns the client's labels, such as {@code AppName}. */
     public Map<String, String> labels() {
         return labels;
     }
@@ -81,14 +81,14 @@ public final class ClientConnection {
         return peer;
     }
 
-    /** Returns what a part of the protocol keeps for it, which is made when it is first asked for. */
+    /** Returns per-connection state of a type, creating it on first use. */
     public <T> T state(Class<T> type, Function<ClientConnection, T> first) {
         return type.cast(states.computeIfAbsent(type, _ -> first.apply(this)));
     }
 
     /**
-     * Has it reset when the caller of a request loses a right. Whoever keeps a caller beyond its request calls this first. It takes one of
-     * the caller's streams, and throws if none is left.
+     * Resets the connection when this caller loses a right. Call it before retaining a caller beyond its request. It
+     * counts toward the caller's stream quota, and throws if that is exhausted.
      */
     public void bind(Caller caller, Request request) {
         Bound key = new Bound(caller.name(), caller.token(), caller.rights(), caller.secrets());
@@ -103,16 +103,17 @@ public final class ClientConnection {
     }
 
     /**
-     * Tells the client something, again and again until it acknowledges it. Whoever calls this bounds the number of subjects.
+     * Sends a push, and repeats it until it is acknowledged. The caller must bound the number of subjects.
      *
-     * @param subject has one push on its way at most; of those that wait behind it, only the last is sent
-     * @param latest asked once, on the thread of the connection, when its turn has come; gives null if nothing is left to say
+     * @param subject has at most one push in flight; of those queued behind it, only the last is sent
+     * @param latest called once, on the connection's thread, when the push is due; returns null if there is nothing to
+     *     send
      */
     public void push(Object subject, Supplier<@Nullable Push> latest) {
         peer.executor().execute(() -> whileOpen(() -> pushes.add(subject, latest)));
     }
 
-    /** Drops the push of a subject that has not had its turn. */
+    /** Drops the queued push of a subject. */
     public void withdraw(Object subject) {
         peer.executor().execute(() -> pushes.withdraw(subject));
     }
@@ -178,7 +179,7 @@ public final class ClientConnection {
                 task.run();
             }
         } catch (RuntimeException e) {
-            // The edge of the task: a client that has missed a push must subscribe again.
+            // Reset on any failure: a client that has missed a push must subscribe again.
             log.error("A push to a client of Nacos at {} has failed", peer.address(), e);
             end(End.RESET);
         }

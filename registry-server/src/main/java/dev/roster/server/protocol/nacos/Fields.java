@@ -14,13 +14,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The members of a JSON object, or the parameters of a query and its form. What is null or empty counts as absent. Objects and lists may
- * be given as the text of their JSON. Readers refuse other forms with {@link InvalidArgumentException}.
+ * The members of a JSON object, or the parameters of a query and its form. What is null or empty counts as absent.
+ * Objects and lists may be given as the text of their JSON. Readers reject other forms with
+ * {@link InvalidArgumentException}.
  */
 public final class Fields {
     private final JsonNode json;
 
-    /** Reads a tree. */
+    /** Wraps a JSON tree. */
     public Fields(JsonNode json) {
         this.json = json;
     }
@@ -126,7 +127,7 @@ public final class Fields {
         return entries;
     }
 
-    /** Returns a text if there is one, and refuses nothing. */
+    /** Returns a text if there is one; never throws. */
     Optional<String> findText(String name) {
         return json.path(name).stringValueOpt().filter(text -> !text.isEmpty());
     }

@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * connection. gRPC calls on the thread of that connection.
  */
 public final class GrpcServices {
-    /** After a response of this type clients try again. After a failure of the type that they expect they do not. */
+    /** Clients retry after a response of this type, but not after a failure of the type that they expect. */
     private static final String ERROR = "ErrorResponse";
 
     private static final int STARTING = 300;
@@ -48,7 +48,7 @@ public final class GrpcServices {
     /** A stream has no credentials, and carries only the labels of its client and acknowledgements. */
     private static final int MAX_STREAM_MESSAGE_BYTES = 16 * 1024;
 
-    /** About how many times the size of their text labels take as objects. */
+    /** Approximate ratio of the memory of parsed labels to the size of their text. */
     private static final int LABEL_GROWTH = 8;
 
     static final Marshaller<byte[]> BYTES = new Marshaller<>() {
@@ -80,10 +80,10 @@ public final class GrpcServices {
     private final Map<Peer, ClientConnection> clients = new ConcurrentHashMap<>();
 
     /**
-     * Makes them.
+     * Creates the services.
      *
-     * @param caughtUp whether the replica has been complete once since the start
-     * @param random draws the ids of connections; must not repeat itself between members or after a restart
+     * @param caughtUp whether the replica has caught up at least once since the start
+     * @param random generates connection ids, which must not repeat between members or after a restart
      */
     public GrpcServices(CallPipeline gate, Tenants tenants, List<Calls> parts, BooleanSupplier caughtUp,
             RandomGenerator random) {
@@ -96,7 +96,7 @@ public final class GrpcServices {
         parts.forEach(part -> part.abilities().forEach(ability -> abilities.put(ability, true)));
     }
 
-    /** Returns them for a port. */
+    /** Returns the service definitions for a port. */
     public List<ServerServiceDefinition> definitions() {
         return List.of(
                 ServerServiceDefinition.builder("Request").addMethod(REQUEST, (call, _) -> new RequestListener(call))

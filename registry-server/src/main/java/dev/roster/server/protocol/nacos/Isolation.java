@@ -3,24 +3,23 @@ package dev.roster.server.protocol.nacos;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends clients on while this member has no leader. They stay with a member that answers their health checks, and would hear of no change
- * for as long as it is cut off. For one thread.
+ * Disconnects clients while this member has no leader. They would stay with a member that passes their health checks,
+ * and miss every change while it is partitioned. Not thread-safe.
  */
 public final class Isolation {
-    /** Much longer than an election, which is to move nobody. */
+    /** Much longer than an election, which must not move any client. */
     static final int PATIENCE_SECONDS = 15;
 
     private final BooleanSupplier hasLeader;
     private final Runnable sendOn;
     private int leaderlessSeconds;
 
-    /** Makes it. */
     public Isolation(BooleanSupplier hasLeader, Runnable sendOn) {
         this.hasLeader = hasLeader;
         this.sendOn = sendOn;
     }
 
-    /** Lets a second pass. Clients that come back are served for a while, since the other members may be no better off. */
+    /** Call every second. Returning clients are served for a while, since other members may be no better off. */
     public void tick() {
         leaderlessSeconds = hasLeader.getAsBoolean() ? 0 : leaderlessSeconds + 1;
         if (leaderlessSeconds == PATIENCE_SECONDS) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** The names that the client of a fuzzy watch knows, and the changes that it has yet to be told. For one thread. */
+/** The names that the client of a fuzzy watch knows, and the changes yet to be sent to it. Not thread-safe. */
 public final class KnownNames {
     private static final int NAMES_PER_PUSH = 200;
 
@@ -21,13 +21,13 @@ public final class KnownNames {
     private final LongConsumer growth;
     private long heldBytes;
 
-    /** A name that has come or gone. */
+    /** An added or removed name. */
     public record Change(String name, boolean added) {}
 
     /**
-     * Begins with what the client says it knows.
+     * Starts with the names that the client reports.
      *
-     * @param growth told by how many bytes its heap grows; negative when it shrinks
+     * @param growth receives each change of memory use in bytes; negative when it shrinks
      */
     public KnownNames(Collection<String> told, LongConsumer growth) {
         this.told = new HashSet<>(told);
@@ -35,7 +35,7 @@ public final class KnownNames {
         count();
     }
 
-    /** Takes the names that are there now. */
+    /** Computes the changes against the current names. */
     public void compareWith(Set<String> present) {
         differing.clear();
         told.stream().filter(name -> !present.contains(name)).forEach(differing::add);
@@ -48,7 +48,7 @@ public final class KnownNames {
         return differing.isEmpty();
     }
 
-    /** Returns the next change, which then counts as told. There must be one. */
+    /** Returns the next change, which then counts as sent. There must be one. */
     public Change takeOne() {
         String name = differing.remove();
         boolean added = told.add(name);
@@ -63,7 +63,7 @@ public final class KnownNames {
         return Stream.generate(this::takeOne).limit(Math.min(differing.size(), NAMES_PER_PUSH)).toList();
     }
 
-    /** Forgets all, and gives its bytes back. */
+    /** Forgets all names, and releases their memory. */
     public void clear() {
         told.clear();
         compareWith(Set.of());

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A refusal for which Nacos has a code of its own. An ordinary answer, so it has no stack trace. */
+/** An error with a Nacos error code. An expected response, so it has no stack trace. */
 public final class NacosError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,9 +16,9 @@ public final class NacosError extends RuntimeException {
     private final int code;
 
     /**
-     * Makes it.
+     * Creates the error.
      *
-     * @param kind gives the status of HTTP
+     * @param kind determines the HTTP status
      * @param code the {@code errorCode} of gRPC, or the {@code code} of the open API v2 and v3
      */
     public NacosError(ProblemKind kind, int code, String message) {
@@ -27,20 +27,20 @@ public final class NacosError extends RuntimeException {
         this.code = code;
     }
 
-    /** Refuses a pattern too many, with the code for which clients call {@code onPatternOverLimit}. */
+    /** Returns the error for too many patterns, with the code for which clients call {@code onPatternOverLimit}. */
     public static NacosError tooManyPatterns(int most) {
         return new NacosError(ProblemKind.TOO_MANY_REQUESTS, 50_310,
                 "A connection may watch at most " + most + " patterns");
     }
 
-    /** Returns what a client of gRPC is told of any failure. */
+    /** Maps any failure to a gRPC response. */
     static ObjectNode response(Throwable failure, ProblemReport problem) {
         int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : status(problem);
         return Json.object().put("resultCode", 500).put("errorCode", code).put("success", false).put("message",
                 message(problem));
     }
 
-    /** Returns what a client of HTTP is told of any failure. */
+    /** Maps any failure to an HTTP response. */
     static Reply reply(Throwable failure, ProblemReport problem, boolean enveloped) {
         int status = status(problem);
         int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : resultCode(status);
@@ -57,7 +57,7 @@ public final class NacosError extends RuntimeException {
 
     private static int status(ProblemReport problem) {
         return switch (problem.kind()) {
-            // After which clients log in again.
+            // Clients log in again after a 403.
             case UNAUTHENTICATED -> 403;
             // Proxies repeat a request after a 503.
             case OUTCOME_UNKNOWN -> 500;
@@ -82,7 +82,7 @@ public final class NacosError extends RuntimeException {
                         .map(violation -> " (given: " + violation.value() + ")").orElse("");
     }
 
-    /** Names these refusals in metrics and the audit log, where they are not to look like failures of the server. */
+    /** Classifies these errors for metrics and the audit log, so that they do not count as server failures. */
     public static final class Problems implements ProblemMapping<NacosError> {
         @Override
         public Class<NacosError> family() {

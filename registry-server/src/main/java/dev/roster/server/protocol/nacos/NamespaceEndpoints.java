@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Namespaces in the open API. One of Roster exists while something is in it, so creating and deleting only check that nothing is left to do. */
+/** Namespaces in the open API. A Roster namespace exists while it has content, so create and delete are only checks. */
 public final class NamespaceEndpoints implements Calls {
     private static final Operation READ = Operation.read("namespace.list").blocking();
     private static final Operation CHECK = Operation.read("namespace.check").blocking();
@@ -29,7 +29,6 @@ public final class NamespaceEndpoints implements Calls {
     private final Namespaces namespaces;
     private final Tenants tenants;
 
-    /** Makes them. */
     public NamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
         this.namespaces = namespaces;
         this.tenants = tenants;

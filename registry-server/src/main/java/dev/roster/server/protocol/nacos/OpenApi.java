@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Nacos' HTTP API: which call a request is, and its way through the gate. */
+/** Nacos' HTTP API: routes requests through the call pipeline. */
 public final class OpenApi implements HttpHandler {
     /** What all paths begin with. */
     public static final String ROOT = "/nacos";
@@ -24,7 +24,6 @@ public final class OpenApi implements HttpHandler {
     private final Tenants tenants;
     private final Map<String, Call<Reply>> calls;
 
-    /** Makes it. */
     public OpenApi(CallPipeline gate, Tenants tenants, List<Calls> parts) {
         this.gate = gate;
         this.tenants = tenants;

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What one client is still to be told, and what it has not acknowledged. Belongs to the thread of the connection. */
+/** The queued and the unacknowledged pushes of one client. Confined to the connection's thread. */
 final class Pushes {
     static final int MAX_UNACKNOWLEDGED = 32;
     static final int RESEND_SECONDS = 3;
@@ -57,7 +57,7 @@ final class Pushes {
         }
     }
 
-    /** Lets a second pass, and tells whether the client still answers. */
+    /** Call every second; returns whether the client still responds. */
     boolean tick() {
         second++;
         for (Sent sent : unacknowledged.values()) {

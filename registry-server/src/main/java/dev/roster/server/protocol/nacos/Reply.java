@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An answer by HTTP. Immutable. */
+/** An HTTP response. Immutable. */
 public final class Reply {
     private final int status;
     private final Map<String, String> headers;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A request by gRPC or HTTP. */
 public final class Request {
-    /** The fields by which the audit log says what a call is about. */
+    /** The fields that form the audit target of a call. */
     private static final List<String> TARGETS = List.of("serviceName", "groupName", "ip", "port", "dataId", "group");
 
     private static final int MAX_TARGET_CHARACTERS = 256;

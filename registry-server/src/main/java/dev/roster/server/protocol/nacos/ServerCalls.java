@@ -22,13 +22,16 @@ public final class ServerCalls implements Calls {
 
     private static final Operation STATUS = Operation.read("status").open();
 
-    /** When clients log in again. A restart of all members ends every ticket, and older clients do not log in after a refusal. */
+    /**
+     * When clients log in again. Restarting all members invalidates every ticket, and older clients do not log in after
+     * a denial.
+     */
     private static final int LOGIN_AGAIN_SECONDS = 30;
 
     private final Tickets tickets;
     private final BooleanSupplier ready;
 
-    /** Makes them, for a member that tells whether it is ready. */
+    /** Takes the member's readiness check. */
     public ServerCalls(Tickets tickets, BooleanSupplier ready) {
         this.tickets = tickets;
         this.ready = ready;
@@ -53,7 +56,7 @@ public final class ServerCalls implements Calls {
 
     private Reply login(Caller caller, Request request) {
         String token = switch (caller.means()) {
-            // It comes back as it is, so it keeps its limits and its end.
+            // The token is returned as it is, so it keeps its limits and its expiry.
             case TOKEN -> request.fields().text("password");
             case NONE -> "security-is-off";
             case PASSWORD, CERTIFICATE -> tickets.issue(caller);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Maps the tenants of Nacos, which it also calls namespaces, to those of Roster. The results are in stored keys, so they must never change. */
 public final class Tenants {
-    /** The tenant of whoever names none. */
+    /** The default tenant. */
     public static final String PUBLIC = "public";
 
     private static final Pattern TENANT = Pattern.compile("[\\w.:-]{1,128}");
@@ -21,7 +21,7 @@ public final class Tenants {
     private final Set<NamespaceName> anonymous;
 
     /**
-     * Makes it.
+     * Creates the mapping.
      *
      * @param home the namespace of {@link #PUBLIC}
      * @param anonymous other tenants in which the anonymous role holds

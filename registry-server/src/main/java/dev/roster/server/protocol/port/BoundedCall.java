@@ -13,8 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of gRPC that gives way when {@linkplain Connections memory is short}, so that a client that merely asks too much at once gets a
- * status and keeps its connection: it does not begin, a large request or answer is refused, a stream is not ready.
+ * A gRPC call that sheds load when {@linkplain Connections memory is short}, so that a client that merely sends too
+ * much gets a status and keeps its connection: new calls and large requests or responses are rejected, and streams are
+ * not ready.
  */
 final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
@@ -31,7 +32,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile boolean urgent;
 
-    // Of the connection's thread.
+    // Confined to the connection's thread.
     private @Nullable Listener<Q> listener;
     private boolean delivered;
     private long requestBytes;
@@ -76,7 +77,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         };
     }
 
-    /** Is told how much of the only request has come so far. */
+    /** Reports how much of the single request has arrived so far. */
     void requestHas(long bytes) {
         requestBytes = bytes;
         if (bytes > LARGE_BYTES && !delivered && !connection.hasRoom()) {
@@ -113,7 +114,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     @Override
     public void sendMessage(A message) {
         if (!connection.isOpen()) {
-            // It would take memory that nobody counts. Being cut, the call is about to be cancelled.
+            // Sending would use untracked memory. The connection is closed, so the call is about to be cancelled.
             closed.set(true);
         } else if (!connection.hasRoom() && isTooMuch(message)) {
             close(UNSENT, new Metadata());

@@ -23,7 +23,7 @@ public final class Connection implements Peer {
     /** So far below zero that it stays there, whatever is still held and released. */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
-    /** In which a fast network takes some megabytes. */
+    /** Retry delay of a push; a fast network sends some megabytes in this time. */
     private static final Duration PUSH_AGAIN = Duration.ofMillis(50);
 
     private final Channel channel;
@@ -45,8 +45,8 @@ public final class Connection implements Peer {
     }
 
     /**
-     * Keeps a stream ready while memory is short, as long as its own client reads. For tiny answers that must not be late, such as those to
-     * keep-alives.
+     * Keeps a stream ready while memory is short, as long as its own client reads. For tiny responses that must not be
+     * late, such as those to keep-alives.
      *
      * @param call as the port has given it to its handler
      */
@@ -64,7 +64,7 @@ public final class Connection implements Peer {
         return certificate;
     }
 
-    /** Browsers speak HTTP/2 only where TLS agrees on it, and they are given HTTP/1.1. */
+    /** Browsers use HTTP/2 only if TLS negotiates it, and they are given HTTP/1.1. */
     @Override
     public boolean mayBeWebPage() {
         return false;
@@ -102,7 +102,7 @@ public final class Connection implements Peer {
         return fits;
     }
 
-    /** Notes what the client has shown, once the handshake of TLS is over. */
+    /** Records the client certificate after the TLS handshake. */
     void secured(SSLEngine engine) {
         try {
             certificate = Optional.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
@@ -132,12 +132,12 @@ public final class Connection implements Peer {
         return isOpen() && all.hasRoomBeside(held.get());
     }
 
-    /** Tells whether an answer of a size had better not be sent, beside those that are unread. */
+    /** Returns whether a response of this size, added to the unread ones, would nearly exhaust the memory. */
     boolean isOverfullWith(long bytes) {
         return all.isNearlyFullWith(bytes);
     }
 
-    /** Tells whether its streams may send what could also wait. */
+    /** Returns whether its streams may send messages that could also wait. */
     boolean mayPush() {
         return hasRoom() && !all.isNearlyFullWith(0);
     }
@@ -149,7 +149,7 @@ public final class Connection implements Peer {
         }
     }
 
-    /** Closes it without a farewell: the handlers, which would wait for what is unsent, are passed by. */
+    /** Closes it abruptly, bypassing the handlers, which would wait for unsent data. */
     void cut() {
         releaseAll();
         channel.eventLoop().execute(() -> {

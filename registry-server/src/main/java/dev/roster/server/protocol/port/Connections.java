@@ -13,19 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the connections to all ports of a member, and the memory that they hold: requests that are being read or worked on, and
- * answers that are not sent yet.
+ * Limits the connections to all ports of a member, and the memory that they hold: requests that are being read or
+ * processed, and unsent responses.
  *
- * <p>When half of the memory is taken, those that hold much are told that the member is busy, and their streams wait. From three
- * quarters on all streams wait. When all is taken, or the shortage lasts, the one that holds most is cut: a client that never reads would
- * not read a refusal either, and must not keep others out. Thread-safe.
+ * <p>At half of the memory, connections that hold much get "busy" errors, and their streams pause. At three quarters
+ * all streams pause. When the memory is exhausted, or the shortage persists, the connection that holds most is closed:
+ * a client that never reads would not read an error either, and must not lock others out. Thread-safe.
  */
 public final class Connections {
 
-    /** What a client is told whose connection may begin nothing more. */
+    /** The error for a connection that may start no more requests. */
     static final String BUSY = "too many requests and unread answers on this connection; nothing was done";
 
-    /** A connection holds much from this part of the memory on, by division. */
+    /** A connection holds much at (memory / this) or more. */
     private static final int MUCH = 64;
 
     private static final Logger log = LoggerFactory.getLogger(Connections.class);
@@ -42,10 +42,10 @@ public final class Connections {
     private volatile boolean scarce;
 
     /**
-     * Makes it.
+     * Creates the limits.
      *
-     * @param max most connections, 2 or more; one address may have half of them
-     * @param maxBytes most memory that they hold together
+     * @param max maximum connections, 2 or more; one address may have half of them
+     * @param maxBytes maximum memory that they hold together
      */
     public Connections(int max, long maxBytes, MeterRegistry meters) {
         this.max = max;
@@ -63,7 +63,7 @@ public final class Connections {
                 .description("Connections that were closed because of a limit").register(meters);
     }
 
-    /** Adds one, which is to be removed in any case; tells whether there is room for it. */
+    /** Adds a connection, which must be removed in any case; returns whether it is within the limits. */
     boolean add(Connection connection) {
         all.add(connection);
         boolean fits = byAddress.merge(connection.address(), 1, Integer::sum) <= max / 2 && all.size() <= max;
@@ -96,7 +96,9 @@ public final class Connections {
         }
     }
 
-    /** Ends a shortage that has lasted since the call before, so that no stream waits for ever. To be called every few seconds. */
+    /**
+     * Ends a shortage that has lasted since the previous call, so that no stream waits forever. Call every few seconds.
+     */
     public void relieve() {
         if (scarce) {
             cutWhile(largest -> !largest.mayPush());

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that carries {@link Frames}. It reads no further while its client leaves answers unread, many messages are being worked
- * on, or memory is short. Public methods may be called by any thread; all state belongs to the thread of the connection.
+ * A connection that carries {@link Frames}. It stops reading while its client leaves responses unread, many messages
+ * are in progress, or memory is short. Public methods are thread-safe; all state is confined to the connection's
+ * thread.
  */
 public final class FramedConnection {
 
@@ -44,7 +45,7 @@ public final class FramedConnection {
     }
 
     void begin() {
-        // What is sent in one turn of the thread leaves by one call of the system.
+        // Everything sent in one turn of the event loop leaves in one system call.
         channel.pipeline().addLast(new FlushConsolidationHandler(frames.window(), true),
                 new Reader(frames.accept().apply(this)));
         restartTimeout();
@@ -60,7 +61,7 @@ public final class FramedConnection {
         return channel.isWritable();
     }
 
-    /** Sends a message behind its length. Its memory counts until it has left. */
+    /** Sends a length-prefixed message. Its memory is counted until it is written. */
     public void send(byte[] message) {
         ByteBuf length = frames.lengthBytes() == Short.BYTES
                 ? Unpooled.copyShort(message.length)
@@ -70,7 +71,7 @@ public final class FramedConnection {
                 .addListener(_ -> connection.release(message.length));
     }
 
-    /** Takes no more messages, and closes when those that were begun are answered. */
+    /** Accepts no more messages, and closes once those in progress have their responses. */
     public void close() {
         if (channel.eventLoop().inEventLoop()) {
             closing = true;
@@ -124,7 +125,7 @@ public final class FramedConnection {
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
-            // Not at once: this may be called from within the handler.
+            // Deferred: this may be called from within the handler.
             later(this::proceed);
         }
 
@@ -237,7 +238,7 @@ public final class FramedConnection {
             proceed();
         }
 
-        /** Unlike a plain task, a scheduled one lets the thread look at its other connections first. */
+        /** Unlike a plain task, a scheduled one lets the thread serve its other connections first. */
         private void later(Runnable task) {
             var _ = channel.eventLoop().schedule(task, 0, TimeUnit.MILLISECONDS);
         }

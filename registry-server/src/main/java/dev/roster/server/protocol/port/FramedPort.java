@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
 /** Listens for {@link Frames} by TCP and, at the same port, by UDP. Thread-safe. */
 final class FramedPort implements Listening {
 
-    /** For port 0: the one that TCP is given may be taken for UDP. */
+    /** For port 0: the port assigned for TCP may be in use for UDP. */
     private static final int ATTEMPTS = 10;
 
-    /** Datagrams are dropped from a mebibyte of unsent answers on, until half of it has left. */
+    /** Datagrams are dropped from 1 MiB of unsent responses on, until half of that is sent. */
     private static final WriteBufferWaterMark UNSENT_BYTES = new WriteBufferWaterMark(512 * 1024, 1024 * 1024);
 
     private static final Logger log = LoggerFactory.getLogger(FramedPort.class);

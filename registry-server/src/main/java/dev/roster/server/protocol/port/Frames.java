@@ -9,14 +9,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A protocol that is neither HTTP nor gRPC: by TCP each message follows its length, and by UDP each is one datagram.
+ * A protocol that is neither HTTP nor gRPC: length-prefixed messages over TCP, one per datagram over UDP.
  *
  * @param lengthBytes size of the length, 2 or 4; big-endian, and it does not count itself
  * @param maxBytes longest message of a client; a longer one closes the connection
  * @param idle longest that a client may take for its next whole message
  * @param accept gives each new connection its handler
  * @param datagrams serves UDP at the same port; null for TCP alone
- * @param window most messages of a connection that are worked on at once; other connections of the thread get their turn after so many
+ * @param window maximum messages of a connection in progress at once; after this many it yields to the thread's other
+ *     connections
  * @param secure whether TCP has the server's TLS, if that has any
  */
 public record Frames(int lengthBytes, int maxBytes, Duration idle, Function<FramedConnection, Handler> accept,
@@ -30,7 +31,7 @@ public record Frames(int lengthBytes, int maxBytes, Duration idle, Function<Fram
         }
     }
 
-    /** Describes a protocol without TLS, whose clients ask little at a time. */
+    /** Describes a protocol without TLS, whose clients pipeline few requests. */
     public Frames(int lengthBytes, int maxBytes, Duration idle, Function<FramedConnection, Handler> accept,
             @Nullable DatagramHandler datagrams) {
         this(lengthBytes, maxBytes, idle, accept, datagrams, USUAL_WINDOW, false);
@@ -44,14 +45,17 @@ public record Frames(int lengthBytes, int maxBytes, Duration idle, Function<Fram
         CompletableFuture<?> handle(byte[] message);
 
         /**
-         * Tells whether it holds its answers back by itself while the client leaves earlier ones unread. Only then is it given messages
-         * meanwhile, which may be the signs of life of a session.
+         * Returns whether it applies backpressure to its own responses while the client leaves earlier ones unread.
+         * Only then does it receive messages meanwhile, which may be the heartbeats of a session.
          */
         default boolean pacesItsAnswers() {
             return false;
         }
 
-        /** Is shown the first length of a connection as text, if it is too large. An answer is sent as it is before the connection closes. */
+        /**
+         * Receives a connection's first length prefix as text, if it is too large. A response is sent unframed, and the
+         * connection then closes.
+         */
         default Optional<CompletableFuture<String>> word(String word) {
             return Optional.empty();
         }
@@ -62,10 +66,10 @@ public record Frames(int lengthBytes, int maxBytes, Duration idle, Function<Fram
     public interface DatagramHandler {
 
         /**
-         * Takes one.
+         * Handles a datagram.
          *
-         * @param from who claims to have sent it
-         * @param reply sends an answer, from any thread; drops it while too many are unsent
+         * @param from the claimed sender
+         * @param reply sends a response, from any thread; drops it while too many are unsent
          */
         void handle(InetAddress from, byte[] message, Consumer<byte[]> reply);
     }

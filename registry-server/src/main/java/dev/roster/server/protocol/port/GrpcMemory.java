@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what gRPC keeps for a {@link Connection}. The library bounds each message and nothing else: it would buffer half-sent requests
- * and unread answers of any number of calls.
+ * Tracks the memory that gRPC retains for a {@link Connection}. The library bounds each message and nothing else: it
+ * would buffer half-sent requests and unread responses of any number of calls.
  */
 final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInterceptor {
 
@@ -47,8 +47,8 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
     }
 
     /**
-     * Holds a request until its call ends, a message of a stream until it is read, and an answer until {@link Frames} has seen it go. All but
-     * answers come on the connection's thread.
+     * Charges a request until its call ends, a stream message until it is read, and a response until {@link Frames}
+     * sees it written. Everything except responses arrives on the connection's thread.
      */
     private static final class Messages extends ServerStreamTracer {
 
@@ -113,7 +113,9 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
         }
     }
 
-    /** Behind gRPC's handler: releases answers that have gone out, and holds data that has come and no call has asked for yet. */
+    /**
+     * Sits behind gRPC's handler: releases written responses, and charges received data that no call has requested yet.
+     */
     static final class Frames extends ChannelDuplexHandler {
 
         /** Looking at all streams after every read would cost more than the read. */

@@ -33,21 +33,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTP/1.1 on one connection: reads whole requests and has them answered one after the other, the next when the answer before it has
- * gone out. It reads on meanwhile, since only that tells of a client that has gone. Runs on the connection's thread.
+ * HTTP/1.1 on one connection: reads complete requests and serves them in order, each after the previous response has
+ * been written. It keeps reading meanwhile, since only that detects a disconnect. Runs on the connection's thread.
  */
 final class HttpConnection extends ChannelDuplexHandler {
 
     /** A value of 1.5 MiB, percent-encoded. */
     static final int MAX_BODY_BYTES = 5 * 1024 * 1024;
 
-    /** Longest from one answer until the next request has come whole. */
+    /** Maximum time from one response until the next request is complete. */
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Most requests that a client may send ahead of their answers. */
+    /** Maximum pipelined requests. */
     static final int MAX_AHEAD = 128;
 
-    /** For which a client may go on sending after the last answer: closing on unread bytes could destroy that answer. */
+    /** How long a client may keep sending after the last response: closing with unread bytes could destroy it. */
     private static final Duration LINGER = Duration.ofSeconds(2);
 
     /** About what the objects of a request take, and those of one header, without their texts. */
@@ -60,7 +60,7 @@ final class HttpConnection extends ChannelDuplexHandler {
     private final HttpHandler handler;
     private final Ports.Address address;
 
-    /** The first one is being answered. */
+    /** The first one is being served. */
     private final Deque<Turn> turns = new ArrayDeque<>();
     private @Nullable Reading reading;
     private @Nullable ScheduledFuture<?> timeout;
@@ -162,7 +162,7 @@ final class HttpConnection extends ChannelDuplexHandler {
         refuse(context, 413, "A body may have " + MAX_BODY_BYTES + " bytes");
     }
 
-    /** Answers in its turn, and reads no further request. */
+    /** Queues an error response, and reads no further request. */
     private void refuse(ChannelHandlerContext context, int status, String why) {
         refused = true;
         reading = null;
@@ -187,7 +187,7 @@ final class HttpConnection extends ChannelDuplexHandler {
         try {
             turn.handler.handle(turn.exchange);
         } catch (RuntimeException e) {
-            // The edge of the request: whatever it is, the client must not wait.
+            // Respond on any failure, so that the client does not hang.
             log.error("A request has failed", e);
             turn.exchange.respondText(500, "The server has failed\n");
         }
@@ -212,7 +212,7 @@ final class HttpConnection extends ChannelDuplexHandler {
         }
     }
 
-    /** The port stops: what was begun is answered first. */
+    /** Graceful shutdown: requests in progress get their responses first. */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         stopping = true;

@@ -33,21 +33,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A request of HTTP/1.1 and its answer, which is given whole ({@link #respond}) or in pieces ({@link #begin}, {@link #write},
- * {@link #end}). The answer to {@code HEAD} ends with its headers; what comes after the end is dropped.
+ * An HTTP/1.1 request and its response, which is sent complete ({@link #respond}) or streamed ({@link #begin},
+ * {@link #write}, {@link #end}). The response to {@code HEAD} ends with its headers; output after the end is dropped.
  *
- * <p>May be used by any thread, and never blocks: what is said goes to the connection's thread in the order of the calls. Arrays are
- * not copied, so nobody changes them.
+ * <p>Thread-safe and non-blocking: output is passed to the connection's thread in call order. Arrays are not copied,
+ * and must not be modified.
  */
 public final class HttpExchange implements Peer {
 
-    /** With so much unsent, whoever can wait should. */
+    /** With this much unsent, the exchange is not writable. */
     private static final int WRITABLE_BELOW_BYTES = 64 * 1024;
 
-    /** About what the objects around a piece of an answer take. */
+    /** Approximate memory overhead of a response chunk. */
     private static final int PIECE_BYTES = 256;
 
-    /** Most parameters that are read of a query or form. */
+    /** Maximum parameters read from a query or form. */
     private static final int MAX_PARAMETERS = 1024;
 
     private static final Logger log = LoggerFactory.getLogger(HttpExchange.class);
@@ -66,7 +66,7 @@ public final class HttpExchange implements Peer {
     private volatile Runnable onWritable = () -> {};
     private volatile boolean urgent;
 
-    // Of the connection's thread.
+    // Confined to the connection's thread.
     private State state = State.UNANSWERED;
     private boolean keepAlive;
 
@@ -74,7 +74,7 @@ public final class HttpExchange implements Peer {
         UNANSWERED, STREAMING, ENDED
     }
 
-    /** Is told when the whole answer has gone out. */
+    /** Notified when the entire response has been written. */
     interface Ending {
         void answered(boolean keepAlive);
     }
@@ -85,7 +85,7 @@ public final class HttpExchange implements Peer {
         this.connection = connection;
         this.port = port;
         this.request = request;
-        // Clients such as curl leave what is not ASCII as it is.
+        // Clients such as curl do not percent-encode non-ASCII characters.
         this.uri = new QueryStringDecoder(
                 new String(request.uri().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
         this.path = uri.path();
@@ -126,7 +126,7 @@ public final class HttpExchange implements Peer {
                 : Map.of();
     }
 
-    /** The decoder would take a number sign for the end. */
+    /** Escapes '#', which the decoder would treat as the end. */
     private static Map<String, List<String>> parameters(String text) {
         return new QueryStringDecoder(text.replace("#", "%23"), StandardCharsets.UTF_8, false, MAX_PARAMETERS, true)
                 .parameters();
@@ -155,7 +155,10 @@ public final class HttpExchange implements Peer {
         }
     }
 
-    /** Gives the whole answer. If another one has begun, the connection is cut, so that its client does not take that for whole. */
+    /**
+     * Sends a complete response. If another has begun, the connection is closed, so that the client sees it as
+     * truncated.
+     */
     public void respond(int status, Map<String, String> headers, byte[] content) {
         send(content.length, () -> {
             HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
@@ -166,13 +169,13 @@ public final class HttpExchange implements Peer {
         });
     }
 
-    /** Gives the whole answer as plain text. */
+    /** Sends a complete response as plain text. */
     public void respondText(int status, String text) {
         respond(status, Map.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
                 text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends the headers of an answer whose body comes in pieces. */
+    /** Sends the headers of a streamed response. */
     public void begin(int status, Map<String, String> headers) {
         if (isHead()) {
             respond(status, headers, new byte[0]);
@@ -188,12 +191,12 @@ public final class HttpExchange implements Peer {
         });
     }
 
-    /** Sends a piece of the answer that has begun. */
+    /** Sends a chunk of a streamed response. */
     public void write(byte[] piece) {
         send(piece.length, () -> new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
     }
 
-    /** Ends the answer that has begun. */
+    /** Ends a streamed response. */
     public void end() {
         send(0, () -> LastHttpContent.EMPTY_LAST_CONTENT);
     }
@@ -213,17 +216,17 @@ public final class HttpExchange implements Peer {
         return may;
     }
 
-    /** Keeps the answer writable while memory is short, as {@link Connection#markUrgent} does for gRPC. */
+    /** Keeps the response writable while memory is short, as {@link Connection#markUrgent} does for gRPC. */
     public void markUrgent() {
         urgent = true;
     }
 
-    /** Says what runs on the connection's thread whenever it is {@linkplain #isWritable writable} again. */
+    /** Sets the task that runs on the connection's thread whenever it becomes {@linkplain #isWritable writable}. */
     public void onWritable(Runnable task) {
         onWritable = task;
     }
 
-    /** Has a task run once when the answer has gone out or the client has gone; at once if that is so already. */
+    /** Runs a task once when the response is written or the client disconnects; immediately if that has happened. */
     public void onClose(Runnable task) {
         var _ = closed.thenRun(task);
     }
@@ -239,8 +242,8 @@ public final class HttpExchange implements Peer {
     }
 
     /**
-     * No page is served here, so every origin is foreign. Where browsers tell none (reads in clear text), their language gives them
-     * away; Node.js sends one too, but with a header that no page can set.
+     * No page is served here, so every origin is foreign. Browsers that send none (reads without TLS) are recognized by
+     * Accept-Language; Node.js sends that too, but with a header that no page can set.
      */
     @Override
     public boolean mayBeWebPage() {
@@ -300,7 +303,7 @@ public final class HttpExchange implements Peer {
             try {
                 transmit(piece, bytes);
             } catch (RuntimeException e) {
-                // The edge of the task: the client must not wait for an answer that cannot be made.
+                // Close on any failure, so that the client does not wait for a response that cannot be built.
                 log.error("An answer could not be sent", e);
                 connection.cut();
             }

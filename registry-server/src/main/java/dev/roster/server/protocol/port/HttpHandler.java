@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.port;
 
-/** Answers requests of HTTP/1.1. */
+/** Handles HTTP/1.1 requests. */
 @FunctionalInterface
 public interface HttpHandler {
 
-    /** Takes a request whose body has been read, and answers now or later. Must not block. */
+    /** Handles a request whose body has been read, and responds now or later. Must not block. */
     void handle(HttpExchange exchange);
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** A port that has been opened. Thread-safe. */
 interface Listening {
 
-    /** Takes no new connections, and closes each of the others when what was begun on it is answered. */
+    /** Accepts no new connections, and closes each open one once its requests in progress are done. */
     void stop();
 
     /** Waits until a stop has ended all connections and freed the port, or the time is over. */

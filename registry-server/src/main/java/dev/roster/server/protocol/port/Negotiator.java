@@ -33,13 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes each new connection: counts it, adds TLS, and gives it to gRPC or to HTTP/1.1 by its first bytes (RFC 9113, section 3.4).
+ * Sets up each new connection: counts it, adds TLS, and routes it to gRPC or to HTTP/1.1 by its first bytes (RFC 9113,
+ * section 3.4).
  *
- * <p>gRPC has no public way to share a port. This class alone uses the one that it keeps for its own modules.
+ * <p>gRPC has no public way to share a port. This class alone uses its internal API for that.
  */
 final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
-    /** Longest that a client may take to say what it speaks. */
+    /** Maximum time for a client's first bytes. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(Negotiator.class);
@@ -102,7 +103,7 @@ final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator 
         }
     }
 
-    /** Clients of gRPC offer h2 alone. Who offers both, as curl and browsers do, wants what is served by HTTP/1.1. */
+    /** gRPC clients offer only h2. Those that offer both, such as curl and browsers, want the HTTP/1.1 endpoints. */
     private static SSLEngine forServer(SSLEngine engine) {
         engine.setUseClientMode(false);
         engine.setHandshakeApplicationProtocolSelector(
@@ -153,7 +154,7 @@ final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator 
 
         @Override
         protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            // The client has gone before it said what it speaks.
+            // The client disconnected before its protocol was detected.
         }
 
         @Override

@@ -28,22 +28,22 @@ import org.jspecify.annotations.Nullable;
 /** The ports of all protocols, which share their threads and bounds. They can be opened again after a stop. Thread-safe. */
 public final class Ports implements AutoCloseable {
 
-    /** A value of 1.5 MiB and what is around it; protocols refuse less in their own words. */
+    /** A value of 1.5 MiB plus overhead; protocols enforce lower limits with their own errors. */
     static final int MAX_MESSAGE_BYTES = 2 * 1024 * 1024;
 
     /** As for the web server: a token of a provider may have several kilobytes. */
     static final int MAX_HEADER_BYTES = 16 * 1024;
 
-    /** Far above the share of a caller, since beyond it clients wait without being told why. */
+    /** Far above a caller's quota, since beyond it clients wait without an error. */
     private static final int MAX_CALLS_PER_CONNECTION = 20_000;
 
-    /** After which a silent client is pinged, so that the streams of one that has vanished end. */
+    /** Idle time after which a client is pinged, so that the streams of a dead one end. */
     private static final Duration PING_AFTER = Duration.ofMinutes(1);
 
-    /** After which a connection of gRPC without calls is closed; its client connects again when it has one. */
+    /** Idle time after which a gRPC connection without calls is closed; its client reconnects on demand. */
     private static final Duration MAX_IDLE = Duration.ofMinutes(30);
 
-    /** How often a free port is drawn in the hope that its second one is free too. */
+    /** Attempts to find a free port whose second port is free too. */
     private static final int PAIR_ATTEMPTS = 50;
 
     private static final int MAX_PORT = 65_535;
@@ -63,7 +63,7 @@ public final class Ports implements AutoCloseable {
      */
     public record Address(InetSocketAddress socket, URI advertised) {
 
-        /** On loopback, a request for a foreign name comes from a page that has had its name point here. */
+        /** On loopback, a request for a foreign host name indicates DNS rebinding. */
         boolean isMeantBy(String host) {
             String name = host.lastIndexOf(':') > host.lastIndexOf(']')
                     ? host.substring(0, host.lastIndexOf(':'))
@@ -81,9 +81,9 @@ public final class Ports implements AutoCloseable {
     }
 
     /**
-     * Makes it, without a port.
+     * Creates the ports, none of them open.
      *
-     * @param tls asked for each new connection; null for clear text
+     * @param tls called for each new connection; null for clear text
      * @param threads how many serve connections
      */
     public Ports(Connections connections, @Nullable Supplier<SSLEngine> tls, int threads, ThreadFactory factory) {
@@ -143,13 +143,13 @@ public final class Ports implements AutoCloseable {
                 .forAddress(new InetSocketAddress(address.socket.getAddress(), port), negotiator.asCredentials())
                 .channelType(NioServerSocketChannel.class).bossEventLoopGroup(loops).workerEventLoopGroup(loops)
                 .directExecutor()
-                // For gRPC a connection of HTTP/1.1 never ends its handshake; the negotiator has a time of its own.
+                // To gRPC, an HTTP/1.1 connection never finishes its handshake; the negotiator has its own timeout.
                 .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES).maxInboundMetadataSize(MAX_HEADER_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 // A fixed window: tuning it takes a ping for nearly every small call.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
-                // Memory is counted as it comes over the wire.
+                // No compression: memory is counted by wire size.
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS).permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_AFTER.toSeconds(), TimeUnit.SECONDS)
@@ -163,7 +163,7 @@ public final class Ports implements AutoCloseable {
         return Optional.ofNullable(open.get(protocol)).map(Opened::url);
     }
 
-    /** Takes no new connections, and closes each of the others when what was begun on it is answered. */
+    /** Accepts no new connections, and closes each open one once its requests in progress are done. */
     public void stop() {
         open.values().forEach(port -> port.listening.stop());
     }

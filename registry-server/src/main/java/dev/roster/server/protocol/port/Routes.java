@@ -35,7 +35,7 @@ public record Routes(Protocol protocol, List<ServerServiceDefinition> grpc, Map<
 
     /** Returns one handler for the paths of all. */
     static HttpHandler handlerOf(List<Routes> all) {
-        // In this order a path comes before those that it begins with.
+        // In this order a path comes before its prefixes.
         Map<String, HttpHandler> handlers = new TreeMap<>(Comparator.reverseOrder());
         all.forEach(routes -> routes.http.forEach((path, handler) -> {
             if (handlers.put(path.endsWith("/") ? path : path + "/", handler) != null) {

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who speaks on a connection: its session, credentials and identities. Clients ask for a session before they sign in, so a stranger gets
- * a ticket at once, and the session begins when it is let in. For the thread of the connection.
+ * The client of a connection: its session, credentials and identities. Clients request a session before they sign in,
+ * so an unauthenticated one gets a ticket immediately, and the session starts once it is authorized. Confined to the
+ * connection's thread.
  */
 final class Client {
 
@@ -127,7 +128,10 @@ final class Client {
         }, peer.executor());
     }
 
-    /** Reads an {@code addauth}. A password of Roster never becomes a digest, which others could read in an ACL and try out. */
+    /**
+     * Reads an {@code addauth}. A password of Roster never becomes a digest, which others could read in an ACL and
+     * brute-force.
+     */
     Request auth(Input in) {
         int _ = in.int32();
         String scheme = in.text();
@@ -169,7 +173,7 @@ final class Client {
             if (asSuper) {
                 access.caller().require(Role.ADMIN, AccessScope.of(edge.gate().namespace()));
             }
-            // After a reconnect Java's client repeats its sign-ins in reverse order, which must come to the same.
+            // After a reconnect Java's client repeats its sign-ins in reverse order, which must give the same result.
             if (asSuper || !isSuper) {
                 credentials = shown;
                 isSuper = asSuper;
@@ -183,7 +187,7 @@ final class Client {
         endPresence();
         presence = edge.gate().call(PRESENCE, peer, credentials, _ -> new CompletableFuture<>());
         if (presence.isCompletedExceptionally()) {
-            // Or each attempt of a client without a stream would store a session, or keep one alive.
+            // Otherwise each attempt of a client over its stream quota would store a session, or keep one alive.
             throw new CompletionException(presence.exceptionNow());
         }
         var _ = presence.whenComplete((_, failure) -> {
@@ -216,7 +220,7 @@ final class Client {
         return new Access(caller, identities, isSuper);
     }
 
-    /** Refuses a client whose session has not begun. */
+    /** Denies a client whose session has not started. */
     Session session() {
         return held().session;
     }
@@ -232,7 +236,7 @@ final class Client {
         return held;
     }
 
-    /** Notes a sign of life. Tells whether the client may be answered; if not, the conversation is woken later. */
+    /** Records client activity. Returns whether it may get responses; if not, the sequencer is woken later. */
     boolean keepAlive() {
         return held == null || held.renewal.keepAlive();
     }

@@ -18,13 +18,13 @@ record FourLetterWords(ZooKeeperEdge edge, Peer peer) {
     private static final Operation WORD = Operation.read("word").open();
     private static final Pattern FORM = Pattern.compile("[a-z]{4}");
 
-    /** Tools choose what they ask for by the number. */
+    /** Tools select their commands by this version. */
     private static final String VERSION = "3.9.0-roster";
 
     /** Probes look for exactly this. */
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 
-    /** Empty if it is no word. */
+    /** Empty if the text is not a four-letter word. */
     Optional<CompletableFuture<String>> answer(String word) {
         return FORM.matcher(word).matches()
                 ? Optional.of(edge.gate().call(WORD, peer, null, caller -> answer(word, caller))

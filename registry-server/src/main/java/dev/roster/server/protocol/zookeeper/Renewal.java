@@ -6,9 +6,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Renews a session while its client is heard, and says when that may be answered. A client gives a connection up after two thirds of its
- * timeout without an answer. It is answered only for two fifths of the timeout after a renewal was asked for that the leader has confirmed.
- * Together that is less than timeout and slack, so a client knows that it is cut off before another gets its locks. For one thread.
+ * Renews a session while its client is active, and decides when the client may get responses. A client abandons a
+ * connection after two thirds of its timeout without a response. It gets responses only for two fifths of the timeout
+ * after the start of the last renewal that the leader confirmed. The sum is less than timeout plus slack, so a client
+ * knows that it is disconnected before another gets its locks. Not thread-safe.
  */
 final class Renewal {
 
@@ -20,10 +21,10 @@ final class Renewal {
     private boolean asking;
 
     /**
-     * Begins.
+     * Creates the renewal.
      *
-     * @param confirmed when the session was asked for
-     * @param renew completes on the same thread; after a failure it is not asked again
+     * @param confirmed when the session was requested
+     * @param renew completes on the same thread; not called again after a failure
      */
     Renewal(Duration timeout, Duration slack, long confirmed, LongSupplier nanos,
             Supplier<CompletableFuture<Void>> renew) {
@@ -34,7 +35,7 @@ final class Renewal {
         this.renew = renew;
     }
 
-    /** Renews if that is due, and tells whether the client may be answered now. */
+    /** Renews if due, and returns whether the client may get responses now. */
     boolean keepAlive() {
         long now = nanos.getAsLong();
         if (!asking && now - confirmed >= slackNanos) {

@@ -5,9 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The answer to a request.
+ * The response to a request.
  *
- * @param zxid what it shows: events up to this go out before it, and later ones after it; 0 if it shows nothing of the tree
+ * @param zxid the state that it shows: events up to this are sent before it, later ones after it; 0 if it shows nothing
+ *     of the tree
  * @param code as in ZooKeeper's {@code KeeperException.Code}
  * @param isLast whether the connection closes after it
  */

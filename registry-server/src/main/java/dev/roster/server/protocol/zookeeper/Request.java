@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that was read, and not begun.
+ * A parsed request that has not started yet.
  *
  * @param changes what it writes
  * @param shown credentials that it signs in with
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record Request(OpCode type, List<Change> changes, @Nullable Credentials shown,
         Function<Access, CompletableFuture<Reply>> work) {
 
-    /** Most characters of a path in the audit log. */
+    /** Maximum characters of a path in the audit log. */
     private static final int MAX_NOTED_LENGTH = 200;
 
     Request(OpCode type, Function<Access, CompletableFuture<Reply>> work) {
@@ -41,12 +41,12 @@ record Request(OpCode type, List<Change> changes, @Nullable Credentials shown,
     }
 
     /**
-     * Returns what tells the client of a failure. Empty if ZooKeeper has no words for it: then the connection closes, which leaves the
-     * outcome open and makes the client try another member.
+     * Maps a failure to a response. Empty if ZooKeeper has no code for it: the connection then closes, which leaves the
+     * outcome unknown and makes the client try another member.
      */
     Optional<Reply> refusal(Throwable failure, long zxid) {
         return switch (failure) {
-            // Clients do not look at this answer, and would wait for events for ever.
+            // Clients ignore this response, and would wait for events forever.
             case Throwable _ when type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2 -> Optional.empty();
             case Throwable _ when type == OpCode.CONNECT -> Optional.empty();
             case UnauthenticatedException _,ForbiddenException _ ->
@@ -57,7 +57,7 @@ record Request(OpCode type, List<Change> changes, @Nullable Credentials shown,
         };
     }
 
-    /** A multi tells its error at the step, and none in its header. */
+    /** A multi reports its error at the failed step, not in its header. */
     private Reply refused(Reason reason, int step, long zxid) {
         if (type != OpCode.MULTI || changes.isEmpty()) {
             return Reply.bare(zxid, Reply.codeOf(reason));

@@ -24,23 +24,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps ZooKeeper's order on one connection:
- *
+ * Enforces ZooKeeper's ordering on one connection:
  * <ul>
- * <li>Requests are carried out and answered in the order in which they came. Writes in a row are under way together; anything else is alone.
- * <li>An event goes out before the first answer that shows its change, and after the answer that set its watch. So while a request is under
- * way events wait, and are then sorted in by the zxid of its answer.
- * <li>After a request whose outcome is open, nothing more is done or said.
+ * <li>Requests are executed and responded to in arrival order. Consecutive writes are pipelined; anything else runs
+ * alone.
+ * <li>An event is sent before the first response that shows its change, and after the response that set its watch. So
+ * events wait while a request is in flight, and are then merged in by the zxid of its response.
+ * <li>After a request with an unknown outcome, nothing more is executed or sent.
  * </ul>
  *
- * <p>All state belongs to the thread of the connection. Others only queue events, and {@link #wake} it.
+ * <p>All state is confined to the connection's thread. Other threads only queue events, and {@link #wake} it.
  */
 final class RequestSequencer implements Frames.Handler, Watcher.Listener {
 
-    /** Time to sign in, also for somebody who types it. */
+    /** Time allowed for signing in, enough to type credentials by hand. */
     private static final Duration STRANGERS_TIME = Duration.ofMinutes(1);
 
-    /** After which it tries again when the caller's share was taken, or the client had answers left to read. */
+    /** Retry delay when the caller's quota is exhausted, or the client has unread responses. */
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     /** What a queued event takes beside its path and ACL. */
@@ -70,7 +70,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         final CompletableFuture<Void> answered = new CompletableFuture<>();
         CompletableFuture<Reply> reply = new CompletableFuture<>();
 
-        /** Whether the gate has let it through, which it may do later than it is asked. */
+        /** Whether the call pipeline has admitted it, which may happen asynchronously. */
         boolean entered;
 
         Call(int xid, Request request) {
@@ -95,7 +95,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         return new FourLetterWords(edge, peer).answer(word);
     }
 
-    /** A client that is behind with its events hears the member all the time, so it would never notice that its pings go unread. */
+    /** A client that lags on events keeps receiving data, so it would never notice that its pings go unread. */
     @Override
     public boolean pacesItsAnswers() {
         return true;
@@ -138,7 +138,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         wake();
     }
 
-    /** Has it go on soon. For any thread. */
+    /** Schedules the next step. Thread-safe. */
     void wake() {
         if (woken.compareAndSet(false, true) && !peer.executor().isShutdown()) {
             peer.executor().execute(() -> {
@@ -158,7 +158,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
                 sendEvents(Long.MAX_VALUE);
             }
         } catch (RuntimeException e) {
-            // The edge of this task: whatever it is, the order can no longer be promised.
+            // After any failure the order can no longer be guaranteed.
             giveUp(e);
         }
         if (ended) {
@@ -208,7 +208,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         }
         Throwable failure = call.reply.isCancelled() ? new CancellationException() : call.reply.exceptionNow();
         if (!call.entered && failure instanceof ProblemException) {
-            // ZooKeeper slows a client down that sends too much, and so its clients expect no refusal.
+            // ZooKeeper throttles a client that sends too much, so its clients expect no rejection.
             waiting.addFirst(begun.remove());
             pause();
         } else {
@@ -222,7 +222,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         toldZxid = Math.max(toldZxid, reply.zxid());
         sendEvents(toldZxid);
         if (ended) {
-            // Events before this answer may be missing.
+            // Events before this response may be missing.
             return;
         }
         Output out = call.request.type() == OpCode.CONNECT

@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Says what the messages of a client mean, and answers those that read or watch.
+ * Parses a client's messages, and serves those that read or watch.
  *
- * @param thread that of the connection
+ * @param thread the connection's thread
  */
 record Requests(Znodes znodes, Client client, Executor thread) {
 
-    /** Most steps of a multi that reads, and the size of its answer from which further ones are refused. Clients take 1 MiB. */
+    /** Maximum steps of a read multi, and the response size beyond which steps are rejected. Clients accept 1 MiB. */
     private static final int MAX_READS = 1000;
     private static final int MAX_READ_BYTES = 4 << 20;
 
@@ -34,7 +34,7 @@ record Requests(Znodes znodes, Client client, Executor thread) {
 
     private record Read(OpCode type, String path, boolean watches) {}
 
-    /** Reads a message behind its xid. One that makes no sense becomes a request that is refused in its turn. */
+    /** Reads a message after its xid. An invalid one becomes a request that is rejected in order. */
     Request read(Input in) {
         try {
             return read(OpCode.of(in.int32()), in);
@@ -75,13 +75,13 @@ record Requests(Znodes znodes, Client client, Executor thread) {
                 access -> answer(read, read.watches ? client.watcher().watch(access, mode, read.path) : view(access)));
     }
 
-    /** Without a session, nothing says that this member is in touch with the others. */
+    /** Requires a session: without one, nothing shows that this member is connected to the others. */
     private ZnodeView view(Access access) {
         client.session();
         return znodes.view(access);
     }
 
-    /** A refusal has the zxid of the view too: {@code exists} sets a watch with it, whose event must not come first. */
+    /** An error has the zxid of the view too: {@code exists} sets a watch with it, whose event must not come first. */
     private CompletableFuture<Reply> answer(Read read, ZnodeView view) {
         try {
             return body(read, view).thenApply(body -> Reply.of(view.zxid(), body));
@@ -177,7 +177,7 @@ record Requests(Znodes znodes, Client client, Executor thread) {
         });
     }
 
-    /** The answer names no zxid: the client would take it for seen, though more of its watches may be on their way. */
+    /** The response has no zxid: the client would treat it as seen, though more of its watches may be on their way. */
     private Request setWatches(OpCode type, Input in) {
         long seen = in.int64();
         Map<Mode, List<String>> paths = new EnumMap<>(Mode.class);

@@ -67,7 +67,7 @@ record Writes(Znodes znodes, Client client) {
             case CREATE2, CREATE_CONTAINER, CREATE_TTL -> out.text(step.path()).stat(step.node());
             case SET_DATA, SET_ACL -> out.stat(step.node());
             default -> {
-                // Deletions and checks tell nothing.
+                // Deletions and checks have no result.
             }
         }
     }

@@ -6,7 +6,7 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
-/** Names the refusals of znodes in metrics and in the audit log. */
+/** Classifies znode errors for metrics and the audit log. */
 @Component
 final class ZnodeProblems implements ProblemMapping<ZnodeException> {
 

@@ -20,7 +20,7 @@ public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, ClusterView cluste
         Duration maxTimeout,
         LongSupplier nanos) {
 
-    /** ZooKeeper's {@code jute.maxbuffer}, unless it is told otherwise. */
+    /** The default of ZooKeeper's {@code jute.maxbuffer}. */
     private static final int MAX_MESSAGE_BYTES = 0xfffff;
 
     /** Requests of a connection that are read ahead: enough for one client to fill a batch of writes. */

@@ -1,6 +1,7 @@
 /**
- * ZooKeeper's protocol, for clients of 3.4 to 3.9. A {@code RequestSequencer} keeps the order of a connection, its {@code Client} knows who
- * speaks, and {@code Requests} and {@code Writes} say what each message means. The tree is in {@code kv.znodes}.
+ * ZooKeeper's protocol, for clients of 3.4 to 3.9. A {@code RequestSequencer} keeps the order of a connection, its
+ * {@code Client} holds session and identity, and {@code Requests} and {@code Writes} interpret the messages. The tree
+ * is in {@code kv.znodes}.
  */
 @NullMarked
 package dev.roster.server.protocol.zookeeper;

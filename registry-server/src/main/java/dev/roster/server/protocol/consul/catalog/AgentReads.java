@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a client's {@linkplain Agents agent} tells of its own services and checks. */
+/** Reports the services and checks of a client's {@linkplain Agents agent}. */
 final class AgentReads {
-    /** The later, the worse. */
+    /** In order of increasing severity. */
     private static final List<String> STATUSES = List.of(Wire.PASSING, Wire.WARNING, Wire.CRITICAL,
             ShownInstance.MAINTENANCE_TYPE);
 
@@ -97,7 +97,7 @@ final class AgentReads {
         return statuses.max(Comparator.comparingInt(STATUSES::indexOf)).orElse(Wire.PASSING);
     }
 
-    /** Load balancers read the status of HTTP alone. */
+    /** Load balancers look only at the HTTP status. */
     private static Reply verdict(Request request, String status, Object body) {
         int code = switch (status) {
             case Wire.PASSING -> 200;

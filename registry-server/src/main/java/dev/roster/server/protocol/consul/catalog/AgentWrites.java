@@ -86,19 +86,19 @@ final class AgentWrites {
                     present -> isCritical(present) || agents.isOvertaken(seen, caller, service.id(), present));
             troubles.noteUnsupported(caller, service.checks());
         } catch (RuntimeException e) {
-            // Whatever the reason: Spring's client drops the answer and does not try again.
+            // Warn about any failure: Spring's client ignores the response and does not retry.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, caller,
                     "a registration has failed: " + e.getMessage());
             throw e;
         }
     }
 
-    /** The time until such a service is removed begins anew with its registration, as in Consul. */
+    /** Registering such a service again restarts its deregistration timer, as in Consul. */
     private static boolean isCritical(RegisteredInstance instance) {
         return instance.checks().stream().anyMatch(check -> check.status() == CheckStatus.CRITICAL);
     }
 
-    /** A caller takes on only a maintenance that it may end. Or any application could take those of others out of service. */
+    /** Inherits only a maintenance that the caller may end; else any application could take others out of service. */
     private static @Nullable String nodeMaintenance(Caller caller, RegistrySnapshot seen, DeclaredService service) {
         return seen.onHost(service.declared().host()).stream()
                 .filter(other -> caller.may(Role.APPLICATION, other.key().service().place()))
@@ -172,7 +172,7 @@ final class AgentWrites {
         health.report(caller, instance.key(), check, status, Wire.cut(output));
     }
 
-    /** The leader is asked only if this member does not know the check. */
+    /** Contacts the leader only if this member does not know the check. */
     private Optional<RegisteredInstance> reporter(Caller caller, String checkId) {
         String alias = DeclaredService.checkAlias(checkId);
         RegistrySnapshot seen = registrar.current(caller);

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the instance that a client means by an id. Consul has an agent on each host, and ids are unique only there: Spring gives all
- * instances of an application the same one. So the services of a client's agent are those that were registered from its address, or at it.
+ * Resolves a service id to an instance. Consul has an agent per host, and ids are unique only there: Spring gives all
+ * instances of an application the same one. So the services of a client's agent are those registered from its address,
+ * or located at it.
  */
 final class Agents {
     private static final Comparator<RegisteredInstance> BY_AGE = Comparator.comparing(RegisteredInstance::registeredAt);
@@ -20,7 +21,7 @@ final class Agents {
     private final boolean shared;
     private final OperatorWarnings troubles;
 
-    /** Makes it; if the agent is shared, every client also reaches the services of all others. */
+    /** With a shared agent, every client also reaches the services of all others. */
     Agents(boolean shared, OperatorWarnings troubles) {
         this.shared = shared;
         this.troubles = troubles;
@@ -36,7 +37,10 @@ final class Agents {
         return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address()));
     }
 
-    /** Returns the agent's service with an alias. Of several it is the last that was registered, which in Consul replaces the others. */
+    /**
+     * Returns the agent's service with an alias. If there are several, the last registered, which in Consul replaces
+     * the others.
+     */
     Optional<RegisteredInstance> latest(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);
         if (found.size() > 1) {
@@ -51,7 +55,10 @@ final class Agents {
                 .anyMatch(other -> BY_AGE.compare(other, service) > 0);
     }
 
-    /** Returns the {@link #latest} for a change that must not hit another instance: it is refused unless all earlier ones are down. */
+    /**
+     * Returns the {@link #latest} for a change that must not hit another instance: it is rejected unless all earlier
+     * ones are down.
+     */
     Optional<RegisteredInstance> only(RegistrySnapshot snapshot, Caller caller, String alias) {
         Optional<RegisteredInstance> latest = latest(snapshot, caller, alias);
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);
@@ -63,8 +70,8 @@ final class Agents {
     }
 
     /**
-     * Returns the one service with an alias that the caller has registered through another gateway. It serves reports alone: a
-     * deregistration that is sent twice would remove the last sibling.
+     * Returns the one service with an alias that the caller has registered through another gateway. For check reports
+     * only: a deregistration that is sent twice would remove the last sibling.
      */
     static Optional<RegisteredInstance> registeredElsewhere(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> found = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()

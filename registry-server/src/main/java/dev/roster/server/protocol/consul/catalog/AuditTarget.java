@@ -6,7 +6,7 @@ import dev.roster.server.protocol.consul.Request;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Says what a change is about, for the audit log. That also tells of calls that are refused, so nothing here throws. */
+/** Extracts the audit target of a change. Rejected calls are audited too, so nothing here throws. */
 final class AuditTarget {
     private AuditTarget() {}
 

@@ -33,13 +33,13 @@ final class CatalogReads {
     private final Lookups lookups;
     private final String datacenter;
 
-    /** A change of a service wakes all its consumers at once, and most of them ask the same. */
+    /** A change of a service wakes all its consumers at once, and most of them send the same query. */
     private final Cache<Question, Reply> answers = Caffeine.newBuilder().executor(Runnable::run)
             .maximumWeight(MAX_CACHED_BYTES)
             .weigher((Question question, Reply reply) -> 2 * question.toString().length() + reply.body().length)
             .build();
 
-    /** All that decides an answer about one service, once it is known that the caller may read it. */
+    /** The cache key: all that determines a response about one service, once access has been checked. */
     private record Question(ServiceKey service, long changedAt, Class<?> form, Selection selection, String filter) {}
 
     /** The parameters that choose instances. Tags match in any case. */

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Services that are written straight into the catalog, on a node of the caller's choice. As in Consul, nobody makes their checks: each has the
- * status that it was given. What is said of a node is kept with each of its services.
+ * Services that are written directly into the catalog, on a node of the caller's choice. As in Consul, their checks are
+ * never run: each keeps the status that it was given. Node attributes are stored with each of its services.
  */
 final class CatalogWrites {
     private final Registrar registrar;
@@ -45,9 +45,9 @@ final class CatalogWrites {
     }
 
     /**
-     * What a request says of a node.
+     * The node attributes of a request.
      *
-     * @param checks by the id of their service; those of the node by the empty text
+     * @param checks by service id; the node's own under the empty string
      */
     private record NodeUpdate(String name, String address, Map<String, String> meta,
             Map<String, List<DeclaredCheck>> checks) {
@@ -146,7 +146,7 @@ final class CatalogWrites {
         return Reply.of(true);
     }
 
-    /** Trying the change on each also finds what is too large, before anything is written. */
+    /** A dry run on each instance also detects size violations before anything is written. */
     private static List<RegisteredInstance> changedBy(UnaryOperator<DeclaredService> change,
             List<RegisteredInstance> instances) {
         return instances.stream().filter(instance -> DeclaredService.of(instance).map(change)

@@ -23,24 +23,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads definitions of checks. Spring's client takes no notice of a refused registration, so only what Consul would refuse is refused.
- * Times are brought into Roster's ranges, and a check that members cannot make is critical and says why.
+ * Reads check definitions. Spring's client ignores a rejected registration, so only what Consul rejects is rejected.
+ * Times are clamped to Roster's ranges, and a check that members cannot run is critical, with the reason as output.
  *
- * @param deregisterAfter for checks that do not say; zero for never
+ * @param deregisterAfter the default for checks that set none; zero for never
  */
 record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final List<String> CALLS = List.of("HTTP", "TCP", "GRPC", "UDP", "H2PING", "OSService");
 
-    /** For Consul's agent these are the machine of the service. */
+    /** To Consul's agent, these mean the service's own host. */
     private static final Set<String> OWN_HOST = Set.of("", "localhost", "127.0.0.1", "::1", "0.0.0.0");
 
     /** {@link URI} knows no hosts with underscores, which containers have. */
     private static final Pattern TARGET = Pattern.compile("(?:(?<scheme>(?i:https?))://)?(?:(?<user>[^/?@]*)@)?"
             + "(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?");
 
-    /** Tells a check from the empty object that clients send in place of none. */
+    /** Distinguishes a check from the empty object that clients send in place of none. */
     static boolean definesCheck(Fields fields) {
         return isScript(fields) || !kind(fields).isEmpty() || time(fields, "Interval").isPresent();
     }
@@ -106,7 +106,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
             return new DeclaredCheck.Judged(new Check(ForeignNames.check(id), method(fields, kind, host), initial,
                     after.isZero() ? null : clamp(after, Check.MIN_DEREGISTER_AFTER, Check.MAX_DEREGISTER_AFTER)));
         } catch (InvalidArgumentException e) {
-            // Without the value: it may be a secret, and every reader sees the output.
+            // Omit the value: it may be a secret, and every reader sees the output.
             return new DeclaredCheck.Fixed(CheckStatus.CRITICAL,
                     "Roster cannot make this check. For " + e.field() + " it expects " + e.expected(), false);
         }
@@ -155,7 +155,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
                 new CheckRequest(ServiceReader.textOr(fields, "Method", "GET"), headers(fields)));
     }
 
-    /** The usual refusal repeats the value, and is logged. A header may be a secret. */
+    /** The usual error quotes the value and is logged, but a header may be a secret. */
     private static Map<String, List<String>> headers(Fields fields) {
         try {
             return fields.textsMap("Header");

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Roster's members as Consul's servers, the caller's token, and refusals of what Roster does in another way or not at all. */
+/** Shows Roster's members as Consul servers and the caller's token, and rejects unsupported endpoints. */
 public final class ClusterReads {
-    /** The release of Consul that members answer like. Clients choose calls by it, so it is not Roster's own. */
+    /** The Consul version that members report. Clients select calls by it, so it is not Roster's own. */
     private static final String VERSION = "1.22.0";
 
     private static final int ALIVE = 1;
@@ -38,20 +38,19 @@ public final class ClusterReads {
     private final ClusterView cluster;
     private final String datacenter;
 
-    /** The versions are those of Consul's gossip, which clients require though none is spoken. */
+    /** The versions are those of Consul's gossip, which clients require although Roster has no gossip. */
     private record Member(String name, String addr, int port, Map<String, String> tags, int status, int protocolMin,
             int protocolMax, int protocolCur, int delegateMin, int delegateMax, int delegateCur) {}
 
     private record Config(String datacenter, String primaryDatacenter, String nodeName, String nodeId, String revision,
             boolean server, String version) {}
 
-    /** Makes it. */
     public ClusterReads(ClusterView cluster, String datacenter) {
         this.cluster = cluster;
         this.datacenter = datacenter;
     }
 
-    /** Returns its endpoints. Clients ask for the leader without a token, to see whether anybody is there. */
+    /** Returns its endpoints. Clients query the leader without a token, as a connectivity check. */
     public List<Endpoint> endpoints() {
         List<Endpoint> all = new ArrayList<>(List.of(get("status/leader", true, _ -> leader()),
                 get("status/peers", true, _ -> addresses(cluster.state(), ClusterMember::voter).toList()),

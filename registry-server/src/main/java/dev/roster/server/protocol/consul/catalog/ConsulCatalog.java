@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Puts together what serves Consul's services. */
+/** Assembles the endpoints for Consul's services. */
 public final class ConsulCatalog {
     private final Settings settings;
     private final RegistryIndex index;
@@ -20,16 +20,16 @@ public final class ConsulCatalog {
     private final OperatorWarnings troubles;
 
     /**
-     * What the operator has chosen.
+     * The operator's settings.
      *
      * @param sharedAgent whether clients also reach the services that were registered from other addresses
-     * @param deregisterAfter how long a check that does not say may be critical before its service is removed; zero for ever
+     * @param deregisterAfter how long a check may by default be critical before its service is removed; zero for no
+     *     limit
      * @param unverifiedTls whether checks may skip the verification of certificates
      */
     public record Settings(NamespaceName namespace, String datacenter, boolean sharedAgent, Duration deregisterAfter,
             boolean unverifiedTls) {}
 
-    /** Makes it. */
     public ConsulCatalog(Settings settings, RegistryIndex index, ServiceCatalog catalog, MeterRegistry meters) {
         this.settings = settings;
         this.index = index;

@@ -15,17 +15,17 @@ import java.util.function.UnaryOperator;
 /**
  * A check as a client of Consul has defined it.
  *
- * @param type Consul's word for how it is made, such as {@code ttl}; empty for one of the catalog
+ * @param type Consul's check type, such as {@code ttl}; empty for one of the catalog
  */
 record DeclaredCheck(String id, String name, String notes, String type, Result result) {
     /** Where the status comes from. */
     sealed interface Result {}
 
-    /** The members find it out. */
+    /** The members run the check. */
     record Judged(Check check) implements Result {}
 
     /**
-     * It stays until the check is registered again.
+     * The status is fixed until the check is registered again.
      *
      * @param ofNode whether it is about the node, each of whose services then has a copy
      */

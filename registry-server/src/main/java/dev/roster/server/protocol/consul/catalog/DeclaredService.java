@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service as a client of Consul has defined it, on its way into a {@link Registration} or out of one. Its node and its id tell it from all
- * others. The names of details and aliases are stored, so they never change.
+ * A service definition of a Consul client, convertible to and from a {@link Registration}. It is identified by node and
+ * id. The names of details and aliases are stored, so they must never change.
  *
- * @param details those of the origin, without the checks'
+ * @param details the origin's details, without those of checks
  */
 record DeclaredService(ForeignRegistration declared, double weight, Map<String, String> details,
         List<DeclaredCheck> checks) {
@@ -74,7 +74,7 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         return "check:" + id;
     }
 
-    /** By this a report finds its check without a look at the thousands of siblings that may have the same id. */
+    /** Lets a report find its check without scanning the thousands of siblings that may have the same id. */
     static String reportAlias(String id, String agent) {
         return "ttl-check:" + id + " from " + agent;
     }
@@ -95,14 +95,14 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         return declared.key(namespace, ForeignNames.fold(node()));
     }
 
-    /** Returns the same with a detail; null removes it. */
+    /** Returns a copy with a detail; null removes it. */
     DeclaredService with(String detail, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(details);
         changed.compute(detail, (_, _) -> value);
         return new DeclaredService(declared, weight, changed, checks);
     }
 
-    /** Returns the same with more checks, each in place of one with its id. */
+    /** Returns a copy with more checks; each replaces one with the same id. */
     DeclaredService withChecks(List<DeclaredCheck> added) {
         Map<String, DeclaredCheck> all = new LinkedHashMap<>();
         Stream.concat(checks.stream(), added.stream()).forEach(check -> all.put(check.id(), check));
@@ -114,7 +114,7 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
                 checks.stream().filter(check -> !check.id().equals(id)).toList());
     }
 
-    /** Returns the same on a declared node. If it was at the node's address, it moves with that. */
+    /** Returns a copy on a declared node. If it was at the node's address, it follows a change of that address. */
     DeclaredService on(String node, String address, Map<String, String> meta) {
         Map<String, String> changed = new HashMap<>(details);
         changed.keySet().removeIf(name -> name.startsWith(ConsulTraits.NODE_META_PREFIX));
@@ -125,7 +125,7 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
                 declared.port(), declared.tags(), declared.metadata()), weight, changed, checks);
     }
 
-    /** Returns the same with what outlasts a registration: maintenance, and other checks unless they are replaced. */
+    /** Returns a copy with what survives a re-registration: maintenance, and other checks unless they are replaced. */
     DeclaredService after(DeclaredService before, boolean replaceChecks) {
         return new DeclaredService(declared, weight, details, replaceChecks ? List.of() : before.checks)
                 .withChecks(checks).with(MAINTENANCE, before.details.get(MAINTENANCE))

@@ -82,7 +82,7 @@ public final class DefinitionFolder {
             audited("instance.register", key, () -> registrar.register(CALLER, seen, service, true));
             troubles.noteUnsupported(CALLER, service.checks());
         } catch (RegistryException | InvalidArgumentException | StateFullException e) {
-            // The round goes on: its removals may make the room that is missing.
+            // Continue the round: its removals may free the missing capacity.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, CALLER,
                     service.id() + " is not registered as its file says: " + e.getMessage());
         }

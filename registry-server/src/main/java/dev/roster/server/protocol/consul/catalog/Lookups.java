@@ -25,11 +25,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes endpoints that read the registry, and that wait for its next change if the client asks for that. */
+/** Builds endpoints that read the registry, with support for blocking queries. */
 final class Lookups {
     /**
-     * Spring's client asks these without its token, and takes a refusal for bad health of its application. They show such callers
-     * nothing.
+     * Spring's client calls these without its token, and reports its application unhealthy if they are denied. Such
+     * callers get empty results.
      */
     private static final Set<String> OPEN = Set.of("catalog/services", "catalog/service/", "catalog/nodes",
             "health/checks/", "agent/services");
@@ -38,10 +38,10 @@ final class Lookups {
     private final RegistryIndex index;
     private final Queries queries;
 
-    /** Filters and answers about all services take turns, and leave processors for reports and registrations. */
+    /** Limits concurrent filters and whole-catalog responses, to leave cores for reports and registrations. */
     private final Semaphore turns = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
-    /** Looks at the registry once. It reads its parameters at once, so that a wrong one is refused before any wait. */
+    /** Reads the registry once. It parses its parameters eagerly, so that a bad one is rejected before any wait. */
     interface Lookup {
         Found find(Caller caller, Request request, RegistrySnapshot seen);
     }
@@ -73,7 +73,7 @@ final class Lookups {
         Operation read = Operation.read(path.replace('/', ' ').strip().replace(' ', '.'));
         boolean open = OPEN.contains(path);
         return Endpoint.async("GET", "/v1/" + path, open ? read.open() : read, (caller, request) -> {
-            // Strangers may neither wait nor have anything computed.
+            // Callers without read access may neither block nor filter.
             if (!open || Stream.of("index", "hash", "filter").anyMatch(request::has)) {
                 caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
             }
@@ -82,7 +82,7 @@ final class Lookups {
     }
 
     private CompletableFuture<Reply> answer(Caller caller, Request request, Lookup lookup) {
-        // Emptied for the wait, during which it would keep an old registry in memory.
+        // Cleared before the wait, so that it does not pin an old registry snapshot.
         AtomicReference<@Nullable Found> last = new AtomicReference<>();
         Supplier<Reading> read = () -> {
             Found found = lookup.find(caller, request, RegistryIndex.await(index.current(caller)));
@@ -94,7 +94,7 @@ final class Lookups {
         };
         LongFunction<CompletableFuture<?>> change = _ -> Objects.requireNonNull(last.getAndSet(null)).change()
                 .apply(index);
-        // A stranger's answer is empty however fresh it is.
+        // Without read access the response is empty, so freshness does not matter.
         return caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)
                 ? queries.answer(request, read, change)
                 : queries.answerLocally(request, read, change);

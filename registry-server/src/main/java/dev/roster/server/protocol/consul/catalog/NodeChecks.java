@@ -6,13 +6,15 @@ import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 
-/** Tells sessions how the checks are on which they depend. Thread-safe; may wait, and throws while the member has not caught up. */
+/**
+ * Reports the health of the checks that sessions depend on. Thread-safe; may block, and throws until the member has
+ * caught up.
+ */
 public final class NodeChecks {
     private static final Caller MEMBER = new Caller("(sessions)", Role.READER, Caller.Means.NONE, "local", null);
 
     private final RegistryIndex index;
 
-    /** Makes it. */
     public NodeChecks(RegistryIndex index) {
         this.index = index;
     }
@@ -22,7 +24,7 @@ public final class NodeChecks {
         return isHealthy(MEMBER, node, checkId);
     }
 
-    /** Tells the same of the checks that a caller may read. It never says no because this member is behind. */
+    /** Like the other overload, limited to checks that the caller may read. Never false because of replica lag. */
     public boolean isHealthy(Caller caller, String node, String checkId) {
         return checkId.equals(ShownInstance.NODE_ALIVE)
                 || passes(RegistryIndex.await(index.current(caller)), node, checkId)

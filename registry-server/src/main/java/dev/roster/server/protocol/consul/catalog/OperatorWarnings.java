@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator of what goes wrong without clients saying so. Everything is counted, and each kind is logged now and then. */
+/** Warns the operator of problems that clients do not report. All are counted; logging is rate limited per kind. */
 final class OperatorWarnings {
     private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int MAX_LOGGED_CHARACTERS = 500;
@@ -39,7 +39,7 @@ final class OperatorWarnings {
         }
     }
 
-    /** Notes those checks for the agent that members cannot make. */
+    /** Notes those checks for the agent that members cannot run. */
     void noteUnsupported(Caller caller, List<DeclaredCheck> checks) {
         for (DeclaredCheck check : checks) {
             if (check.result() instanceof DeclaredCheck.Fixed fixed) {

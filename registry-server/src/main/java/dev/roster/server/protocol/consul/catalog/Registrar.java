@@ -19,9 +19,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes the registry in Consul's terms. Thread-safe; methods wait for the store. */
+/** Reads and changes the registry in Consul's terms. Thread-safe; methods block on the store. */
 final class Registrar {
-    /** Most services that one call on a node changes, each by a write of its own. */
+    /** Maximum services that one call on a node changes, each with its own write. */
     private static final int MAX_CHANGED_TOGETHER = 1000;
 
     private final NamespaceName namespace;
@@ -38,12 +38,12 @@ final class Registrar {
         return namespace;
     }
 
-    /** Returns what this member has. */
+    /** Returns the local snapshot. */
     RegistrySnapshot current(Caller caller) {
         return RegistryIndex.await(index.current(caller));
     }
 
-    /** Returns all that any member has acknowledged, to a caller who may change something. */
+    /** Returns a linearizable snapshot; requires write access. */
     RegistrySnapshot forChange(Caller caller) {
         caller.requireSomewhere(Role.APPLICATION, namespace, AccessScope.Kind.SERVICES);
         return RegistryIndex.await(index.linearizable(caller));
@@ -61,7 +61,7 @@ final class Registrar {
                 .filter(instance -> ConsulTraits.node(instance).equalsIgnoreCase(node)).toList();
     }
 
-    /** Refuses a change of several instances before its first write, unless the caller may make all of it. */
+    /** Rejects a change of several instances before its first write, unless all of it is allowed. */
     static void requireAll(Caller caller, List<RegisteredInstance> instances) {
         if (instances.size() > MAX_CHANGED_TOGETHER) {
             throw new ConsulError(400, "This would change " + instances.size() + " services, and one call may change "
@@ -75,7 +75,7 @@ final class Registrar {
         register(caller, seen, service, replaceChecks, _ -> false);
     }
 
-    /** Does the same, and writes a service that is as before if it is stale. */
+    /** Registers a service, and rewrites an unchanged one if it is stale. */
     void register(Caller caller, RegistrySnapshot seen, DeclaredService service, boolean replaceChecks,
             Predicate<RegisteredInstance> isStale) {
         InstanceKey key = service.key(namespace);
@@ -87,7 +87,7 @@ final class Registrar {
                         .map(before -> service.after(before, replaceChecks)).orElse(service).registration());
     }
 
-    /** Changes a definition, but not its address. The change may be made more than once. */
+    /** Changes a definition, but not its address. The change may be applied more than once. */
     void amend(Caller caller, InstanceKey key, UnaryOperator<DeclaredService> change) {
         var _ = catalog.amend(caller, key, present -> changed(key, present, change));
     }
@@ -108,7 +108,7 @@ final class Registrar {
         try {
             var _ = catalog.deregister(caller, key);
         } catch (InstanceNotFoundException _) {
-            // Somebody else was quicker, with the same result.
+            // Removed concurrently, with the same result.
         }
     }
 }

@@ -23,7 +23,7 @@ final class ServiceReader {
     /**
      * Reads one for the agent, with its checks.
      *
-     * @param defaultAddress where it is if it does not say; empty if it has to
+     * @param defaultAddress used if the definition has none; empty if an address is required
      */
     static DeclaredService read(Fields fields, String defaultAddress, CheckReader reader) {
         DeclaredService service = withoutChecks(fields, fields.text("Name"), defaultAddress);

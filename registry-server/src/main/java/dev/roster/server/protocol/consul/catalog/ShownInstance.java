@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An instance of any origin as Consul's clients see it. They judge by checks alone, so whatever else decides its status, such as a drain or
- * an operator's override, is shown as one more check.
+ * An instance of any origin as Consul's clients see it. They look only at checks, so anything else that affects its
+ * status, such as a drain or an operator's override, is shown as an extra check.
  */
 final class ShownInstance {
     /** Consul's check that a node is alive. Clients expect it, and here it always passes. */
@@ -70,7 +70,7 @@ final class ShownInstance {
         return service(datacenter, 0);
     }
 
-    /** Spring's client looks here for what other origins say in fields. */
+    /** Spring's client reads from metadata what other origins have as fields. */
     private Map<String, String> meta() {
         Map<String, String> meta = new TreeMap<>(declared.metadata());
         Registration registration = instance.registration();

@@ -21,7 +21,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What answers are made of. The same records give the JSON and the selectors of filters, so the two cannot differ. */
+/** The response records. They define both the JSON and the selectors of filters, so the two cannot diverge. */
 final class Wire {
     static final String PASSING = "passing";
     static final String WARNING = "warning";
@@ -86,7 +86,7 @@ final class Wire {
         };
     }
 
-    /** Returns as much of a free text as is kept. */
+    /** Truncates free text to the stored length. */
     static String cut(String text) {
         int most = CheckState.MAX_OUTPUT_CHARACTERS;
         return text.codePointCount(0, text.length()) <= most
@@ -116,7 +116,7 @@ final class Wire {
     }
 
     private static final class BoundedBytes extends ByteArrayOutputStream {
-        /** Half of the least memory that ports have, and room for the largest service with usual entries. */
+        /** Half of the minimum memory of the ports; enough for the largest service with typical entries. */
         private static final int MAX_MEBIBYTES = 32;
 
         @Override

@@ -5,13 +5,13 @@ import java.lang.reflect.Type;
 import java.util.function.Predicate;
 
 /**
- * An expression such as {@code "v1" in Service.Tags and Service.Meta.zone != b}. Its selectors are checked against the type when it is read,
- * so a typing error is told even while there is nothing to filter. Immutable.
+ * An expression such as {@code "v1" in Service.Tags and Service.Meta.zone != b}. Its selectors are checked against the
+ * type when it is parsed, so a typo is reported even while there is nothing to filter. Immutable.
  */
 public final class Filter<T> {
     static final int MAX_CHARACTERS = 4096;
 
-    /** Most steps for one answer, each about a character looked at: in the order of a second. */
+    /** Maximum steps per response, each about one character scanned: on the order of a second. */
     private static final long MAX_STEPS = 100_000_000;
 
     private final String text;
@@ -42,7 +42,10 @@ public final class Filter<T> {
         return name.endsWith("Id") ? name.substring(0, name.length() - 1) + 'D' : name;
     }
 
-    /** Returns the test for the entries of one answer. It throws {@link InvalidArgumentException} once they have taken too much work. */
+    /**
+     * Returns the test for the entries of one response. It throws {@link InvalidArgumentException} once they have taken
+     * too much work.
+     */
     public Predicate<T> matcher() {
         Budget budget = new Budget(text);
         return entry -> condition.holds(entry, budget);
@@ -53,7 +56,7 @@ public final class Filter<T> {
         boolean holds(Object value, Budget budget);
     }
 
-    /** The work that is left for one answer. */
+    /** The remaining work budget of one response. */
     static final class Budget {
         private final String expression;
         private long left = MAX_STEPS;

@@ -22,10 +22,10 @@ record Match(List<String> selector, Operator operator, boolean negated, String o
     /** What reading a field costs, in the steps of a {@link Filter.Budget}. */
     private static final int FIELD_STEPS = 8;
 
-    /** Most instructions of a regular expression. */
+    /** Maximum instructions of a compiled regular expression. */
     private static final int MAX_PROGRAM_SIZE = 1000;
 
-    /** Most length of one times all its counts. The library writes repetitions out before it can be asked for their size. */
+    /** Maximum pattern length times all repeat counts. The library expands repetitions before it can report a size. */
     private static final int MAX_EXPANSION = 100_000;
 
     private static final Pattern COUNT = Pattern.compile("(\\d{1,9}),?\\}");

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads one expression by recursive descent. {@code not} binds most, then {@code and}, then {@code or}. */
+/** Reads one expression by recursive descent. {@code not} binds tightest, then {@code and}, then {@code or}. */
 final class Parser {
     private static final int MAX_DEPTH = 32;
 
-    /** Most regular expressions: each is compiled for every answer. */
+    /** Maximum regular expressions: each is compiled for every response. */
     private static final int MAX_PATTERNS = 8;
 
     private final String text;

@@ -1,4 +1,4 @@
-/** Consul's filter expressions, applied to the records of which answers are made. Knows nothing of HTTP or of the registry. */
+/** Consul's filter expressions, applied to response records. Independent of HTTP and the registry. */
 @NullMarked
 package dev.roster.server.protocol.consul.filter;
 

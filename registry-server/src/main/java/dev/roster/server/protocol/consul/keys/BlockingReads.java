@@ -15,19 +15,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Answers reads of keys and sessions as blocking queries. */
+/** Serves reads of keys and sessions as blocking queries. */
 public final class BlockingReads {
 
     private final Queries queries;
     private final Executor waker;
 
-    /** @param waker wakes those that wait */
+    /**
+     * @param waker wakes waiting queries
+     */
     public BlockingReads(Queries queries, Executor waker) {
         this.queries = queries;
         this.waker = waker;
     }
 
-    /** A query that waits does not keep what it has found, which may be large. */
+    /** A waiting query does not retain its result, which may be large. */
     <T> CompletableFuture<Reply> answer(Request request, Supplier<IndexedRead<T>> read,
             Function<List<T>, Reply> reply) {
         AtomicReference<@Nullable IndexedRead<T>> last = new AtomicReference<>();

@@ -6,7 +6,7 @@ import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.consul.ConsulError;
 import tools.jackson.core.JsonGenerator;
 
-/** Entries and failed steps as Consul tells them. Clients match parts of these sentences. */
+/** Formats entries and failed steps as Consul does. Clients match parts of these messages. */
 final class EntryJson {
 
     private EntryJson() {}
@@ -29,7 +29,7 @@ final class EntryJson {
                 .writeEndObject();
     }
 
-    /** Refuses a request whose values have too many bytes. */
+    /** Rejects a request whose values have too many bytes. */
     static void checkSize(long bytes) {
         if (bytes > Entry.MAX_VALUE_BYTES) {
             throw new ConsulError(413,

@@ -42,14 +42,13 @@ public final class KvEndpoints {
     private final EntryTransactions transactions;
     private final BlockingReads reads;
 
-    /** Makes them. */
     public KvEndpoints(Entries entries, EntryTransactions transactions, BlockingReads reads) {
         this.entries = entries;
         this.transactions = transactions;
         this.reads = reads;
     }
 
-    /** Returns what the router serves. */
+    /** Returns the endpoints. */
     public List<Endpoint> all() {
         return List.of(Endpoint.async("GET", PATH, GET, this::get),
                 Endpoint.of("PUT", PATH, PUT, this::put).about(KvEndpoints::target),
@@ -111,7 +110,7 @@ public final class KvEndpoints {
         return take(caller, Step.of(verb, key, new byte[0], 0, request.unsigned("cas"), ""));
     }
 
-    /** Returns the one of some parameters that a request has, empty if it has none. */
+    /** Returns which of some mutually exclusive parameters a request has, empty if none. */
     private static String oneOf(Request request, String... names) {
         List<String> given = Stream.of(names).filter(request::has).toList();
         if (given.size() > 1) {
@@ -120,7 +119,9 @@ public final class KvEndpoints {
         return given.isEmpty() ? "" : given.getFirst();
     }
 
-    /** A spare slash is what a script sends whose variable is not set. Without it, the path may name far more than was meant. */
+    /**
+     * Rejects extra slashes: a script sends them when a variable is unset, and the cleaned path could match too much.
+     */
     private Reply take(Caller caller, Step step) {
         if (SPARE_SLASHES.matcher(step.key()).find()) {
             throw ConsulError.invalid("key", step.key(), "a name before each slash");

@@ -35,7 +35,7 @@ public final class SessionEndpoints {
         this.timeout = timeout;
     }
 
-    /** Returns what the router serves. */
+    /** Returns the endpoints. */
     public List<Endpoint> all() {
         return List.of(
                 Endpoint.of("PUT", PATH + "create", Operation.write("session.create", "session.create"), this::create),

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/** Sessions as Consul's clients ask for them and are told of them. */
+/** The JSON form of Consul's sessions, in requests and responses. */
 final class SessionJson {
 
     private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);

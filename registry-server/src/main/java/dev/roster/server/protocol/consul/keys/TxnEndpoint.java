@@ -36,13 +36,12 @@ public final class TxnEndpoint {
     private final EntryTransactions transactions;
     private final ClusterView cluster;
 
-    /** Makes it. */
     public TxnEndpoint(EntryTransactions transactions, ClusterView cluster) {
         this.transactions = transactions;
         this.cluster = cluster;
     }
 
-    /** Returns what the router serves. */
+    /** Returns the endpoints. */
     public List<Endpoint> all() {
         return List.of(
                 Endpoint.of("PUT", "/v1/txn", TXN, this::commit).about(_ -> Map.of("tree", Tree.Kind.CONSUL.label())));
@@ -83,7 +82,7 @@ public final class TxnEndpoint {
                 .orElseThrow(() -> ConsulError.invalid("Verb", name, "one of " + String.join(", ", VERBS.keySet())));
     }
 
-    /** Go's decoder passes over line breaks, which the command base64 writes. */
+    /** Go's decoder ignores line breaks, which the base64 command emits. */
     private static byte[] value(Fields step) {
         try {
             return Base64.getDecoder().decode(step.text("Value").replace("\r", "").replace("\n", ""));

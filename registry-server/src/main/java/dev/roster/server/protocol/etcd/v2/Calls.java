@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Takes requests that are not about keys through the gate, each on a thread where it may wait, and sends what comes of them. */
+/** Runs requests other than those for keys through the call pipeline, on threads that may block, and responds. */
 final class Calls {
 
     static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
@@ -31,12 +31,12 @@ final class Calls {
         return Long.toHexString(Ids.cluster(state));
     }
 
-    /** Returns a change that only admins make. */
+    /** Returns an audited operation that requires an admin. */
     static Operation administration(String name, String action) {
         return Operation.audited(name, action).needs(Role.ADMIN);
     }
 
-    /** Tells whether the request has one of these methods, and answers it if not. */
+    /** Returns whether the request has one of these methods, and responds with 405 if not. */
     static boolean allows(HttpExchange exchange, String... methods) {
         boolean allowed = List.of(methods).contains(exchange.method());
         if (!allowed) {
@@ -49,7 +49,9 @@ final class Calls {
         answer(exchange, operation, Map.of(), work);
     }
 
-    /** @param target the member, user or role that the request names, if any, by its word in the audit log */
+    /**
+     * @param target the member, user or role that the request names, if any, under its field name in the audit log
+     */
     void answer(HttpExchange exchange, Operation operation, Map<String, String> target, Function<Caller, Reply> work) {
         // As in etcd, wrong credentials do no harm where none are needed.
         Credentials credentials = operation.isOpen() ? null : exchange.credentials();

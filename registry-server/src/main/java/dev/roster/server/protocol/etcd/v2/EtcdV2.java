@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Which path leads where. */
+/** The routes of etcd's API v2. */
 public final class EtcdV2 {
 
     private final KeysHandler keys;
@@ -30,7 +30,6 @@ public final class EtcdV2 {
     private final StatsHandler stats;
     private final ProbeHandler probes;
 
-    /** Makes the edge. */
     public EtcdV2(CallPipeline gate, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
             EtcdRoles roles,
             InstantSource clock) {
@@ -61,7 +60,7 @@ public final class EtcdV2 {
                 exactly("/metrics", probes::metrics)));
     }
 
-    /** Looks whether there is a new leader, so that the statistics can tell since when. */
+    /** Checks for a new term, so that the statistics can report when it began. */
     public void noteLeader() {
         stats.noteTerm();
     }

@@ -4,7 +4,7 @@ import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.etcd.AdminException;
 
-/** A refusal anywhere but at {@code /v2/keys}: a status and a sentence. An ordinary answer, so it has no stack trace. */
+/** An error outside {@code /v2/keys}: a status and a message. An expected response, so it has no stack trace. */
 final class HttpError extends RuntimeException {
 
     static final String INSUFFICIENT_CREDENTIALS = "Insufficient credentials";
@@ -31,7 +31,7 @@ final class HttpError extends RuntimeException {
         };
     }
 
-    /** What etcd has no words for is a conflict: for members, that is the status whose sentence etcdctl prints. */
+    /** Errors unknown to etcd become 409: for members, that is the status whose message etcdctl prints. */
     static HttpError of(AdminException refusal, String subject) {
         return switch (refusal.reason()) {
             case USER_EXISTS -> ofAuth(409, "User " + subject + " already exists.");

@@ -10,10 +10,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The JSON of requests and answers. */
+/** The JSON of requests and responses. */
 final class Json {
 
-    /** Most that a member, a user or a role takes. As a tree in memory, a body takes many times its size. */
+    /** Maximum body size for a member, a user or a role. As a tree in memory, a body takes many times its size. */
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private static final JsonMapper MAPPER = JsonMapper.shared();
@@ -24,7 +24,7 @@ final class Json {
         return MAPPER.createObjectNode();
     }
 
-    /** Returns a line that is written piece by piece, for what may be large. */
+    /** Returns a line of streamed JSON, for potentially large bodies. */
     static String line(Consumer<JsonGenerator> content) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = MAPPER.createGenerator(text)) {

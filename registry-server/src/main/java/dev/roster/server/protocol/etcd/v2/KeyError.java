@@ -7,7 +7,7 @@ import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A refusal at {@code /v2/keys}, in etcd's words. An ordinary answer, so it has no stack trace. */
+/** An error at {@code /v2/keys}, in etcd's format. An expected response, so it has no stack trace. */
 final class KeyError extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ final class KeyError extends RuntimeException {
     private final String detail;
     private final long index;
 
-    /** Clients go by the number, and print the message. */
+    /** Clients match the number, and print the message. */
     enum Code {
         NOT_FOUND(100, 404, "Key not found"), COMPARE_FAILED(101, 412, "Compare failed"), NOT_A_FILE(102, 403,
                 "Not a file"), NOT_A_DIRECTORY(104, 400,
@@ -51,7 +51,7 @@ final class KeyError extends RuntimeException {
         }
     }
 
-    /** Makes one that does not depend on the tree. */
+    /** Creates an error without an index. */
     KeyError(Code code, String detail) {
         this(code, detail, 0);
     }

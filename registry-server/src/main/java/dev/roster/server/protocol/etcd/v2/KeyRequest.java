@@ -13,6 +13,6 @@ sealed interface KeyRequest {
     /** Waits for one event, or with {@code stream} for all. */
     record Wait(NodeWatch.Scope scope, boolean stream) implements KeyRequest {}
 
-    /** Makes a change; with {@code terse} the answer has the action alone. */
+    /** Makes a change; with {@code terse} the response has only the action. */
     record Write(NodeChange change, boolean terse) implements KeyRequest {}
 }

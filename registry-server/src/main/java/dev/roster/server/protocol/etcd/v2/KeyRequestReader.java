@@ -32,7 +32,10 @@ final class KeyRequestReader {
         }
     }
 
-    /** Throws {@link KeyError} for what etcd refuses, and {@link InvalidArgumentException} for what is beyond Roster's limits. */
+    /**
+     * Throws {@link KeyError} for what etcd rejects, and {@link InvalidArgumentException} for what is beyond Roster's
+     * limits.
+     */
     static KeyRequest read(HttpExchange exchange, String key) {
         if (key.indexOf('\uFFFD') >= 0) {
             // Different keys would become one.
@@ -93,7 +96,7 @@ final class KeyRequestReader {
         return parameters.getOrDefault(name, List.of("")).getFirst();
     }
 
-    /** Returns 64 bits without a sign; 0 if it is absent. */
+    /** Returns an unsigned 64-bit number; 0 if it is absent. */
     private long number(String name, Code refusal) {
         if (!parameters.containsKey(name)) {
             return 0;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /v2/members} and {@code /v2/machines}. Anybody may read them: clients ask where the members are before they sign in. */
+/** {@code /v2/members} and {@code /v2/machines}. Reads are open: clients discover members before they sign in. */
 final class MembersHandler {
 
     private static final Operation LIST = Operation.read("v2.member-list").open();

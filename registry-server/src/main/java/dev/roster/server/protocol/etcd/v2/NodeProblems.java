@@ -5,7 +5,7 @@ import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 
-/** Names the refusals of the tree in metrics and the audit log, where a missing key is not to look like a failure of the server. */
+/** Classifies tree errors for metrics and the audit log, so that a missing key does not count as a server failure. */
 public final class NodeProblems implements ProblemMapping<NodeException> {
 
     @Override

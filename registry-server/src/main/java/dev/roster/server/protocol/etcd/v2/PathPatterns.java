@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Permissions as version 2 says them: the keys that may be read and those that may be written, each a key, or a prefix with a
- * star behind it.
+ * Permissions in the form of API v2: the keys that may be read and those that may be written, each a key, or a prefix
+ * followed by a star.
  */
 record PathPatterns(List<KeyRange> read, List<KeyRange> write) {
 
@@ -40,7 +40,7 @@ record PathPatterns(List<KeyRange> read, List<KeyRange> write) {
         return after;
     }
 
-    /** Refuses keys that could be written and not read: a grant cannot say that, and is never widened. */
+    /** Rejects write-only keys: a grant cannot express that, and is never widened. */
     List<Permission> toPermissions() {
         if (!write.stream().allMatch(this::reads)) {
             throw AdminException.writeOnly();

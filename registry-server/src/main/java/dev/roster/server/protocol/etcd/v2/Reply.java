@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A whole answer. Some of etcd's bodies end with a line break and some do not; scripts see the difference.
+ * A complete response. Some of etcd's bodies end with a line break and some do not; scripts see the difference.
  *
  * @param type of the content; empty for none
  */

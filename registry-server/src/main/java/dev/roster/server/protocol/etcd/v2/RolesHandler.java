@@ -42,7 +42,7 @@ final class RolesHandler {
         }
     }
 
-    /** Returns a role with its permissions. A refusal names the role, also where a request is about a user. */
+    /** Returns a role with its permissions. An error names the role, also where a request is about a user. */
     JsonNode get(Caller caller, String role) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         try {

@@ -42,7 +42,7 @@ final class StatsHandler {
         this.termBegan = started;
     }
 
-    /** Returns since when the present term is known here. */
+    /** Returns when this member first saw the current term. */
     synchronized Instant noteTerm() {
         long present = cluster.state().term();
         if (present != term) {

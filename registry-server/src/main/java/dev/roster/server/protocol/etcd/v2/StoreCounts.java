@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How the requests for keys at this member have ended, by the names of {@code /v2/stats/store}. Thread-safe. */
+/** Counts the outcomes of key requests at this member, under the names of {@code /v2/stats/store}. Thread-safe. */
 final class StoreCounts {
 
     private final Map<String, Count> counts = new LinkedHashMap<>();

@@ -20,7 +20,7 @@ final class WatchResponse {
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private @Nullable NodeWatch watch;
 
-    /** Remembers the bytes of the last event, which all watches that it has woken send one after the other. Thread-safe. */
+    /** Caches the bytes of the last event, which all the watches that it woke send in turn. Thread-safe. */
     static final class Encoder {
 
         private volatile Map.@Nullable Entry<NodeEvent, byte[]> last;
@@ -41,7 +41,7 @@ final class WatchResponse {
         this.encoder = encoder;
     }
 
-    /** Sends the headers. The watch is closed when the result completes, whoever completes it. */
+    /** Sends the headers. The watch is closed when the result completes, for any reason. */
     CompletableFuture<Boolean> begin(NodeWatch opened, Map<String, String> headers) {
         watch = opened;
         var _ = ended.whenComplete((_, _) -> opened.close());

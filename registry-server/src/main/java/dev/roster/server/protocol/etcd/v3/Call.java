@@ -14,17 +14,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of etcd's API, for gRPC and the gateway alike. What its handler throws, or fails with, is told as {@link Statuses} says.
- *
- * {@snippet :
- * Call.named("etcdserverpb.KV/Put", PutRequest.getDefaultInstance()).at("kv/put").unary(PUT, this::put)
- * }
+ * A call of etcd's API, for gRPC and the gateway alike. Failures of its handler are mapped by {@link Statuses}.
+ * {@snippet : Call.named("etcdserverpb.KV/Put", PutRequest.getDefaultInstance()).at("kv/put").unary(PUT, this::put) }
  *
  * @param <Q> its request
  */
 public sealed interface Call<Q extends Message> {
 
-    /** Returns how it is asked for. */
+    /** Returns its names and request type. */
     Signature<Q> signature();
 
     /**
@@ -38,26 +35,26 @@ public sealed interface Call<Q extends Message> {
     }
 
     /**
-     * How a call is asked for.
+     * The names and request type of a call.
      *
      * @param paths of the gateway, below {@code /v3/}
      * @param target what an entry of the audit log names
-     * @param credentials finds them in the request; null if they come beside it
+     * @param credentials finds them in the request; null if they come in headers
      */
     record Signature<Q extends Message>(String name, Q prototype, List<String> paths,
             Function<Q, Map<String, String>> target, @Nullable Function<Q, Credentials> credentials) {
 
-        /** Returns the same with paths of the gateway. */
+        /** Returns a copy with paths of the gateway. */
         public Signature<Q> at(String... gatewayPaths) {
             return new Signature<>(name, prototype, List.of(gatewayPaths), target, credentials);
         }
 
-        /** Returns the same with a target for the audit log. */
+        /** Returns a copy with a target for the audit log. */
         public Signature<Q> about(Function<Q, Map<String, String>> auditTarget) {
             return new Signature<>(name, prototype, paths, auditTarget, credentials);
         }
 
-        /** Returns the same for a call whose request says who calls. */
+        /** Returns a copy for a call whose request contains the credentials. */
         public Signature<Q> signingIn(Function<Q, Credentials> found) {
             return new Signature<>(name, prototype, paths, target, found);
         }
@@ -89,11 +86,11 @@ public sealed interface Call<Q extends Message> {
         }
     }
 
-    /** Answers a request. It runs on the thread of the connection, so it must not wait. */
+    /** Handles a request. It runs on the connection's thread, so it must not block. */
     @FunctionalInterface
     interface Handler<Q> {
 
-        /** Returns the response to come. That of a lasting operation is cancelled when the client goes. */
+        /** Returns the future response. For a lasting operation it is cancelled when the client disconnects. */
         CompletableFuture<Message> answer(Caller caller, Q request);
     }
 
@@ -104,7 +101,8 @@ public sealed interface Call<Q extends Message> {
         /**
          * Sends all responses.
          *
-         * @param client waits until the client takes more; throws {@link java.util.concurrent.CancellationException} once the call is over
+         * @param client blocks until the client is ready for more; throws
+         *     {@link java.util.concurrent.CancellationException} once the call is over
          */
         void send(Caller caller, Q request, Consumer<Message> client);
     }
@@ -122,14 +120,15 @@ public sealed interface Call<Q extends Message> {
     /**
      * Requests and responses in any order.
      *
-     * @param refusal the response to each request of a caller that is not known; null if the status of the call tells it
+     * @param refusal the response to each request of an unauthenticated caller; null to report that by the call's
+     *     status
      */
     record Streaming<Q extends Message>(Signature<Q> signature, Operation operation,
             BiFunction<Caller, Responses, StreamHandler<Q>> opener, @Nullable Function<Status, Message> refusal)
             implements
                 Call<Q> {
 
-        /** Returns the same for clients that learn from a response, not from the status, that they have to sign in. */
+        /** Returns a copy for clients that learn from a response, not from the status, that they have to sign in. */
         public Streaming<Q> refusingWith(Function<Status, Message> response) {
             return new Streaming<>(signature, operation, opener, response);
         }

@@ -2,33 +2,33 @@ package dev.roster.server.protocol.etcd.v3;
 
 import io.grpc.Status;
 
-/** A refusal in etcd's own words. Clients know errors by their exact text, so nothing may be added to it. */
+/** An error in etcd's own wording. Clients match errors by their exact text, so nothing may be added to it. */
 public final class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Status.Code code;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
-     * @param text all of it, {@code etcdserver: } included
+     * @param text the full message, {@code etcdserver: } included
      */
     public EtcdException(Status.Code code, String text) {
         super(text, null, false, false);
         this.code = code;
     }
 
-    /** Makes the exception that is told as a status, which has a description. */
+    /** Creates the exception for a status, which must have a description. */
     public EtcdException(Status status) {
         this(status.getCode(), String.valueOf(status.getDescription()));
     }
 
-    /** Refuses a request that is wrong whatever the store holds. */
+    /** Returns the error for a request that is invalid regardless of the store's state. */
     public static EtcdException invalid(String text) {
         return new EtcdException(Status.Code.INVALID_ARGUMENT, text);
     }
 
-    /** Returns what the client is told. */
+    /** Returns the status for the client. */
     public Status status() {
         return code.toStatus().withDescription(getMessage());
     }

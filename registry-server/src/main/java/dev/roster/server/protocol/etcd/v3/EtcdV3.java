@@ -28,10 +28,10 @@ public final class EtcdV3 {
     }
 
     /**
-    * Returns the routes to all calls of some services.
-    *
-    * @param maxQueuedBytes most that large responses may take together before the port has them
-    */
+     * Returns the routes to all calls of some services.
+     *
+     * @param maxQueuedBytes maximum total size of large responses not yet handed to the port
+     */
     public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, long maxQueuedBytes) {
         EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate),
                 new Semaphore(Math.clamp(maxQueuedBytes, 0, Integer.MAX_VALUE))));

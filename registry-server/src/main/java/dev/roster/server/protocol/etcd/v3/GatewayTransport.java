@@ -33,10 +33,10 @@ final class GatewayTransport<Q extends Message> implements Transport {
         this.running = RunningCall.of(context, call, this);
     }
 
-    /** Answers an exchange by a call. */
+    /** Serves an exchange with a call. */
     static <Q extends Message> void serve(RunningCall.Context context, Call<Q> call, HttpExchange exchange) {
         RunningCall<Q> running = new GatewayTransport<>(context, call, exchange).running;
-        // Not at once: both can happen in the midst of a write.
+        // Deferred: both can happen in the middle of a write.
         exchange.onWritable(() -> running.execute(running::onReady));
         exchange.onClose(() -> running.execute(running::cancel));
         running.start();

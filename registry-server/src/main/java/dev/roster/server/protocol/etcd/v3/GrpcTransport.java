@@ -31,7 +31,7 @@ final class GrpcTransport implements Transport {
     private static final Marshaller<Message> RESPONSES = ProtoUtils
             .<Message>marshaller(HeaderResponse.getDefaultInstance());
 
-    /** Leaves parsing to the call: what a marshaller throws is logged, and told to the client as UNKNOWN. */
+    /** Leaves parsing to the call: what a marshaller throws is logged, and reported to the client as UNKNOWN. */
     private static final Marshaller<byte[]> REQUESTS = new Marshaller<>() {
         @Override
         public InputStream stream(byte[] value) {
@@ -163,7 +163,7 @@ final class GrpcTransport implements Transport {
 
         @Override
         public void onCancel() {
-            // Not at once: a step of the call itself may have had the connection cut.
+            // Deferred: a step of the call itself may have closed the connection.
             running.execute(running::cancel);
         }
 

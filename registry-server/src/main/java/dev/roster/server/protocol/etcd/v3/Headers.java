@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the header of responses: which member of which cluster answers, in which term, at which revision. For any thread. */
+/** Builds response headers: cluster id, member id, term and revision. Thread-safe. */
 public final class Headers {
 
-    /** How long term and leader are taken to be the same. Asking the cluster costs more than a read does. */
+    /** How long term and leader are cached. Querying the cluster costs more than a read. */
     private static final long FRESH_NANOS = Duration.ofMillis(50).toNanos();
 
     private final ClusterView cluster;
@@ -24,7 +24,7 @@ public final class Headers {
     private record Seen(long clusterId, long memberId, long term, boolean hasLeader, long nanos) {}
 
     /**
-     * Makes them for a member.
+     * Creates the headers of a member.
      *
      * @param revision the present one of its replica
      * @param nanos as {@link System#nanoTime}
@@ -47,7 +47,7 @@ public final class Headers {
                 .setRaftTerm(state.term).build();
     }
 
-    /** Returns the response that tells nothing but a revision. */
+    /** Returns a response with only a header. */
     public HeaderResponse response(Revision shown) {
         return HeaderResponse.newBuilder().setHeader(at(shown.value())).build();
     }

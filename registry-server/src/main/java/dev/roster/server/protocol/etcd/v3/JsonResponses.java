@@ -93,7 +93,7 @@ final class JsonResponses {
             case ByteString bytes -> json.writeBinary(bytes.toByteArray());
             case Long number when field.getType() == FieldDescriptor.Type.UINT64 ->
                 json.writeString(Long.toUnsignedString(number));
-            // All of etcd's numbers of 32 bits are hashes, without a sign.
+            // All 32-bit numbers of etcd are unsigned hashes.
             case Integer number -> json.writeNumber(Integer.toUnsignedLong(number));
             case Boolean truth -> json.writeBoolean(truth);
             default -> json.writeString(value.toString());

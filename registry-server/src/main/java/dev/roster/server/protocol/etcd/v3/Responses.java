@@ -3,19 +3,19 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/** The way from a {@link StreamHandler} to its client. Other threads than that of the connection may only {@link #execute}. */
+/** The output of a {@link StreamHandler}. Threads other than the connection's may only call {@link #execute}. */
 public interface Responses extends Executor {
 
     /** Tells whether the client keeps up. If not, send only what cannot wait for {@link StreamHandler#onReady}. */
     boolean isReady();
 
-    /** Has the stream wait for its own client only, also while others make memory short. For small responses that cannot wait. */
+    /** Exempts the stream from memory backpressure caused by other clients. For small responses that cannot wait. */
     void markUrgent();
 
     /** Sends a response, unless the stream is over. */
     void send(Message response);
 
-    /** Counts memory that the stream keeps towards what its connection may hold, until it is released or the stream is over. */
+    /** Charges memory that the stream retains to its connection, until it is released or the stream ends. */
     void hold(long bytes);
 
     /** Takes back what was {@linkplain #hold held}. */

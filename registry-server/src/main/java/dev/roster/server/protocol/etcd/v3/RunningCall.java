@@ -10,18 +10,20 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * A call from its first byte to its status, whatever carries it. Its state belongs to the thread of the connection: other threads hand
- * their results over by {@link #execute}. So nothing is locked, and the responses of one batch of the store leave in one write.
+ * A call from its first byte to its status, on any transport. Its state is confined to the connection's thread: other
+ * threads hand results over by {@link #execute}. So nothing is locked, and the responses of one store batch leave in
+ * one write.
  *
  * @param <Q> the request
  */
 abstract sealed class RunningCall<Q extends Message> implements Executor permits RunningRequest, RunningStream {
 
     /**
-    * What all calls share.
-    *
-    * @param queuedBytes room for large responses on their way to the thread of their connection, where the port begins to count them
-    */
+     * What all calls share.
+     *
+     * @param queuedBytes budget for large responses queued for their connection's thread, where the port starts to
+     *     count them
+     */
     record Context(CallPipeline gate, Headers headers, Statuses statuses, Semaphore queuedBytes) {}
 
     final Context context;
@@ -63,7 +65,7 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
                 afterStep();
             }
         } catch (RuntimeException e) {
-            // The edge of the call: whatever has gone wrong, the client is told, and other calls of the connection go on.
+            // Report any failure to the client; other calls on the connection continue.
             fail(e);
         }
     }
@@ -109,7 +111,7 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
         return transport.requiresLeader() && !context.headers().hasLeader();
     }
 
-    /** Returns what the client is told of a failure. */
+    /** Maps a failure to a status. */
     Status statusOf(Throwable cause) {
         return cause instanceof UnauthenticatedException && transport.credentials() == null
                 ? Statuses.NO_CREDENTIALS
@@ -126,6 +128,6 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
 
     void afterStep() {}
 
-    /** Lets go of what the call holds. Called once. */
+    /** Releases the call's resources. Called once. */
     abstract void onEnd();
 }

@@ -60,14 +60,14 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
 
     abstract void answer(Q received);
 
-    /** Has the work done behind the gate, and ends the call when its result has been used. */
+    /** Runs the work through the call pipeline, and ends the call when its result has been used. */
     final <T> void pass(Operation operation, Q received, Function<Caller, CompletableFuture<T>> work, Consumer<T> use) {
         Function<Q, Credentials> inRequest = signature.credentials();
         CompletableFuture<T> outcome = context.gate().call(operation, transport.peer(),
                 inRequest == null ? transport.credentials() : inRequest.apply(received),
                 () -> signature.target().apply(received), work);
         writes = operation.trace() != Operation.Trace.READ;
-        // Other work keeps its share until it is done: it goes on in the store, whether or not anybody waits.
+        // Only lasting work is cancelled. Other work continues in the store anyway, and keeps its quota until done.
         lasting = operation.isLasting() ? outcome : null;
         boolean atOnce = outcome.isDone();
         var _ = outcome.whenComplete((result, failure) -> {
@@ -87,7 +87,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
         });
     }
 
-    /** One barrier of the store may complete a thousand ranges, faster than their connections take them. */
+    /** Bounds large responses: one read barrier may complete a thousand ranges, faster than connections send them. */
     private void queue(Runnable last, int bytes) {
         if (bytes < LARGE_BYTES) {
             execute(last);
@@ -137,7 +137,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
     /** Runs a {@link Call.Download}. */
     static final class Download<Q extends Message> extends RunningRequest<Q> {
 
-        /** How long a client may read nothing: a source holds what others wait for, such as the one snapshot at a time. */
+        /** How long a client may read nothing: a source holds shared resources, such as the single snapshot slot. */
         private static final int PATIENCE_SECONDS = 60;
 
         private final Call.Download<Q> call;

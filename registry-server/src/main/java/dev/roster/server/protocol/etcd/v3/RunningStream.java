@@ -13,17 +13,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Call.Streaming}. Requests are read one by one, and only while responses go out: a client that never reads is not heard
- * any more, and piles nothing up.
+ * Runs a {@link Call.Streaming}. Requests are read one by one, and only while responses go out: a client that never
+ * reads gets backpressure, and nothing piles up.
  *
  * @param <Q> the requests
  */
 final class RunningStream<Q extends Message> extends RunningCall<Q> implements Responses {
 
-    /** After so long without a leader, clients that require one are sent elsewhere. An election is over sooner. */
+    /** After so long without a leader, clients that require one are sent elsewhere. An election takes less. */
     private static final int LEADERLESS_SECONDS = 3;
 
-    /** How long a stream stays open only to tell its caller that it is not known. */
+    /** How long a stream stays open only to report that its caller is unauthenticated. */
     private static final int REFUSING_SECONDS = 5;
 
     private final Call.Streaming<Q> call;
@@ -168,7 +168,10 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
         close(Status.OK);
     }
 
-    /** Refuses each request. A status right behind the refusal would overtake it within the client, which then would not sign in. */
+    /**
+     * Rejects each request. A status right after the rejection would overtake it in the client, which then would not
+     * sign in.
+     */
     private final class Refusing implements StreamHandler<Q> {
         private final Message refusal;
         private final Status status;

@@ -20,8 +20,8 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts failures in etcd's words. Its clients decide by code and exact text whether to sign in again, to try another member or to give
- * up. Where etcd has no text, ours begins with {@code roster:}.
+ * Maps failures to etcd's errors. Its clients decide by code and exact text whether to sign in again, to try another
+ * member or to give up. Where etcd has no text, ours begins with {@code roster:}.
  */
 public final class Statuses {
     public static final Status COMPACTED = etcd(Status.OUT_OF_RANGE, "mvcc: required revision has been compacted");
@@ -53,12 +53,12 @@ public final class Statuses {
 
     private final CallPipeline gate;
 
-    /** Takes the gate that knows the failures which all protocols have. */
+    /** Takes the pipeline that maps the failures common to all protocols. */
     public Statuses(CallPipeline gate) {
         this.gate = gate;
     }
 
-    /** Returns what a client is told of a failure. One that nobody expects is logged, and told without details. */
+    /** Maps a failure to a status. An unexpected one is logged, and reported without details. */
     public Status of(Throwable failure) {
         Throwable cause = ProblemTable.unwrap(failure);
         return switch (cause) {

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.etcd.v3;
 
 /**
- * The server's side of one stream. All methods are called on the thread of the connection, so it needs no lock and must not wait. What
- * one of them throws ends the stream.
+ * The server's side of one stream. All methods are called on the thread of the connection, so it needs no lock and must
+ * not block. What one of them throws ends the stream.
  *
  * @param <Q> the requests
  */
@@ -11,7 +11,7 @@ public interface StreamHandler<Q> {
     /** Takes a request. None is read while the client does not read responses. */
     void onRequest(Q request);
 
-    /** Tells whether it can take another request now. Asked again after each of its tasks. */
+    /** Tells whether it can take another request now. Called again after each of its tasks. */
     default boolean takesRequests() {
         return true;
     }
@@ -22,7 +22,7 @@ public interface StreamHandler<Q> {
     /** The client takes responses again. */
     default void onReady() {}
 
-    /** Another second has passed. */
+    /** Called every second. */
     default void onSecond() {}
 
     /** The stream is over, for whatever reason. This is the last call. */

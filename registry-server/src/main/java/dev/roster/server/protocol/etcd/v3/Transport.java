@@ -6,12 +6,12 @@ import dev.roster.server.security.Credentials;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** What carries one call, gRPC or the gateway. For the thread of the connection only. */
+/** The transport of one call: gRPC or the gateway. Confined to the connection's thread. */
 interface Transport {
 
     Peer peer();
 
-    /** Returns those that came beside the request. */
+    /** Returns the credentials from the headers. */
     @Nullable
     Credentials credentials();
 

@@ -37,9 +37,9 @@ public final class ConfigCalls implements Calls {
     private final Executor readers;
 
     /**
-     * Makes them.
+     * Creates the calls.
      *
-     * @param readers runs tasks that may wait: one at a time for each call or pattern
+     * @param readers runs tasks that may block: one at a time for each call or pattern
      */
     public ConfigCalls(NacosItems items, NacosPublisher publisher, ItemSignals signals, FairCpuExecutor heavy,
             Executor readers, MeterRegistry meters) {

@@ -105,7 +105,7 @@ final class ConfigEndpoints {
                 reading -> form.apply(reading, get(reading, name)));
     }
 
-    /** Whoever manages configuration sees the current version, also during a gray release. */
+    /** Management reads return the current version, even during a gray release. */
     private CompletableFuture<Reply> detail(Caller caller, Request request, Function<Object, Reply> form) {
         NacosName name = Configs.name(request.fields());
         return read(caller, request, GrayClient.UNKNOWN, reading -> {
@@ -161,7 +161,7 @@ final class ConfigEndpoints {
                 .orElseThrow(() -> new NacosError(ProblemKind.CONFIG_NOT_FOUND, NOT_FOUND, Configs.NOT_FOUND));
     }
 
-    /** Has group and tenant by their names of v1 and of v3. */
+    /** Includes group and tenant under both their v1 and v3 field names. */
     private static ObjectNode describe(Request request, Document found) {
         return Json.object().put("dataId", found.name().dataId()).put("group", found.name().group())
                 .put("groupName", found.name().group())

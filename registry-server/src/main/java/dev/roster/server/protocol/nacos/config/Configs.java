@@ -53,15 +53,15 @@ final class Configs {
     static final String NOT_FOUND = "config data not exist";
     static final String CAS_FAILED = "The content has another md5 than casMd5; get it again";
 
-    /** Most names that one connection or long poll listens to. Java's client begins another at 3,000. */
+    /** Maximum names that one connection or long poll listens to. Java's client opens another at 3,000. */
     static final int MAX_LISTENERS = 10_000;
 
-    /** About what is kept for each of them. */
+    /** Approximate memory per listener. */
     static final long LISTENER_BYTES = 2048;
 
     private static final int MAX_DIGESTS = 20_000;
 
-    /** So many that different names seldom wait for each other. */
+    /** Lock stripes: enough that different names seldom contend. */
     private static final int TURNS = 1024;
 
     /** What a client puts before the labels of {@code nacos.app.conn.labels}. */
@@ -75,7 +75,10 @@ final class Configs {
     private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
             .build();
 
-    /** In Nacos the last writer wins, and clients do not try again. So those of one name take turns, and only members compete. */
+    /**
+     * In Nacos the last writer wins, and clients do not retry. So writers of one name are serialized here, and only
+     * writers at different members can conflict.
+     */
     private final List<Lock> turns = Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(TURNS).toList();
 
     private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
@@ -101,7 +104,7 @@ final class Configs {
         return fields.text("group", fields.text("groupName", absent));
     }
 
-    /** Returns who makes a request, for gray releases. */
+    /** Returns the client's identity, for gray releases. */
     static GrayClient client(Request request, Map<String, String> connectionLabels) {
         Map<String, String> labels = new HashMap<>(Map.of("AppName", request.header("Client-AppName")));
         connectionLabels.forEach((name, value) -> labels
@@ -111,7 +114,7 @@ final class Configs {
         return GrayClient.at(request.clientIp(), labels);
     }
 
-    /** Refuses a listener of another tenant than the one for which the request was let in. */
+    /** Rejects a listener whose tenant differs from the one that the request was authorized for. */
     static void requireTenant(Request request, String tenant) {
         if (!tenant.equals(request.tenant())) {
             throw new InvalidArgumentException("tenant", tenant, "the same tenant for all listeners of a request");
@@ -131,7 +134,7 @@ final class Configs {
         }
     }
 
-    /** Reads what is acknowledged by now, on a thread that may wait. A client that hears of no item drops its own copy. */
+    /** Reads linearizably, on a thread that may block: a client drops its own copy if an item is reported missing. */
     <T> CompletableFuture<T> read(Caller caller, Request request, GrayClient client, Function<Reading, T> work) {
         return items.read(caller, request.namespace(), client).thenApplyAsync(work, readers);
     }
@@ -141,7 +144,7 @@ final class Configs {
                 _ -> NacosItems.md5(reading.content(document)));
     }
 
-    /** Returns the names whose md5 is not the client's. One that it cannot get is left out, or it would ask without end. */
+    /** Returns the names whose md5 differs from the client's. Omits those it cannot read, or it would retry forever. */
     List<NacosName> changed(Reading reading, Map<NacosName, String> known) {
         return known.keySet().stream()
                 .filter(name -> unlessWithheld(() -> reading.find(name).map(found -> md5(reading, found)).orElse(""))
@@ -149,7 +152,7 @@ final class Configs {
                 .toList();
     }
 
-    /** Reads one of many, which must not spoil the answer for the others. */
+    /** Reads one of many items; a denial must not fail the response for the others. */
     <T> Optional<T> unlessWithheld(Supplier<T> read) {
         try {
             return Optional.of(read.get());
@@ -169,7 +172,7 @@ final class Configs {
     /**
      * Publishes, and waits for it.
      *
-     * @param additions has what is said beside name and content
+     * @param additions the fields other than name and content
      * @return false if {@code casMd5} is not that of the content
      */
     boolean publish(Caller caller, Request request, Fields additions) {
@@ -197,7 +200,7 @@ final class Configs {
         publisher.remove(caller, request.namespace(), name(request.fields()));
     }
 
-    /** Checking a document is heavy work. The entry of the audit log goes along to its thread. */
+    /** Validating a document is CPU-heavy. The audit context is carried over to the executor's thread. */
     private boolean inTurn(Caller caller, Supplier<Boolean> change) {
         Optional<AuditContext.Act> act = AuditContext.current();
         try {
@@ -213,7 +216,7 @@ final class Configs {
         }
     }
 
-    /** To ignore it would give everybody what was meant for a few. */
+    /** Ignoring it would give all clients what was meant for a few. */
     private static void refuseVariant(String field, String value) {
         if (!value.isEmpty()) {
             throw new InvalidArgumentException(field, value, "none: begin a gray release in Roster instead");

@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells a client which names fit a pattern: each push is a part of the difference between what it knows and what is there. Belongs
- * to the thread of the connection; only the listing is done elsewhere.
+ * Pushes the names that match a pattern: each push is a part of the difference between the client's list and the
+ * current one. Confined to the connection's thread, except for the listing.
  */
 final class FuzzyWatch {
 

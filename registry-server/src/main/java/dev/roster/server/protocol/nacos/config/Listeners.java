@@ -67,7 +67,7 @@ final class Listeners {
         Map<NacosName, String> known = new LinkedHashMap<>();
         for (Fields context : request.fields().objects(CONTEXTS)) {
             Configs.requireTenant(request, context.text("tenant"));
-            // A client sends all its listeners together: refusing an impossible name would silence the others.
+            // A client sends all its listeners together: rejecting an invalid name would silence the others.
             NacosName.ifValid(Configs.group(context, NacosName.DEFAULT_GROUP), context.text("dataId"))
                     .ifPresent(name -> known.put(name, context.text("md5")));
         }

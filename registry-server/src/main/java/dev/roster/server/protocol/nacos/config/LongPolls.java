@@ -26,7 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How clients 1.x listen: they send the md5 of all they have, and the answer waits until one differs. Thread-safe. */
+/**
+ * How clients 1.x listen: they send the md5 of all they have, and the response waits until one differs. Thread-safe.
+ */
 final class LongPolls {
 
     private static final String FIELD = "Listening-Configs";
@@ -34,7 +36,7 @@ final class LongPolls {
     private static final String END_OF_ENTRY = "\u0001";
     private static final String END_OF_WORD = "\u0002";
 
-    /** By which the answer comes before the client gives up. */
+    /** How long before the client's timeout the response is sent. */
     private static final int MARGIN_MILLIS = 500;
     private static final int MAX_WAIT_MILLIS = 120_000;
 
@@ -101,7 +103,7 @@ final class LongPolls {
         }
     }
 
-    /** Counts the memory of a poll, and ends it in time. */
+    /** Charges a poll's memory to its connection, and schedules its timeout. */
     private static void keep(Peer peer, long bytes, long waitMillis, CompletableFuture<Reply> answer) {
         peer.hold(bytes);
         Future<?> timeout = peer.executor().schedule(() -> answer.complete(Reply.text("")), waitMillis,

@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Runs a check after each waking, one at a time. All wakings during one check lead to one more. Thread-safe. */
+/** Runs a check after each wake-up, one at a time. Wake-ups during a check coalesce into one more. Thread-safe. */
 final class Recheck implements Runnable {
 
     private final Executor executor;
@@ -12,7 +12,7 @@ final class Recheck implements Runnable {
     private final Consumer<RuntimeException> onFailure;
     private final AtomicInteger wakings = new AtomicInteger();
 
-    /** Makes it. No check follows a failure. */
+    /** After a failure no further check runs. */
     Recheck(Executor executor, Runnable check, Consumer<RuntimeException> onFailure) {
         this.executor = executor;
         this.check = check;

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tells a client which services fit a pattern: each push is a part of what it does not know yet. Belongs to the thread of the connection. */
+/**
+ * Pushes the services that match a pattern: each push is a part of what the client does not know yet. Confined to the
+ * connection's thread.
+ */
 final class CatalogWatch {
     private final ClientConnection connection;
     private final String pattern;

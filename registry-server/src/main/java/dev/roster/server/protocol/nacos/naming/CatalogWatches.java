@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Fuzzy watches of services, which clients of Nacos 3 have. */
 public final class CatalogWatches implements Calls {
-    /** Of a connection. Each is a pass over all services of its tenant whenever one comes or goes. */
+    /** Per connection. Each costs a pass over all services of its tenant whenever one is added or removed. */
     private static final int MAX_PATTERNS = 20;
 
     /** About what a watch takes beside its names. */
@@ -70,7 +70,7 @@ public final class CatalogWatches implements Calls {
         }
     }
 
-    /** Makes them, with one thread that lists the services for all. */
+    /** Takes a single-threaded executor that lists the services for all watches. */
     public CatalogWatches(Lookups lookups, Executor lane) {
         this.lookups = lookups;
         this.lane = lane;

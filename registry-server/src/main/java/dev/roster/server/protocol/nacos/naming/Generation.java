@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 enum Generation {
     V1("/v1/ns"), V2("/v2/ns"), V3_ADMIN("/v3/admin/ns"), V3_CLIENT("/v3/client/ns");
 
-    /** Those that have more than what an application needs. */
+    /** The generations that include management calls. */
     static final Set<Generation> FULL = Set.of(V1, V2, V3_ADMIN);
 
     private final String root;
@@ -25,7 +25,7 @@ enum Generation {
         this.root = root;
     }
 
-    /** Returns a call that answers with data. */
+    /** Returns a call that responds with data. */
     Call<Reply> call(String method, String path, Operation operation,
             BiFunction<Caller, Request, CompletableFuture<?>> work) {
         return Call.http(method, root + path, operation,
@@ -33,7 +33,7 @@ enum Generation {
                         .thenApply(data -> this == V1 ? Reply.json(data) : Reply.result(data)));
     }
 
-    /** Returns a call that only says that it is done. */
+    /** Returns a call that responds only with "ok". */
     Call<Reply> change(String method, String path, Operation operation, BiConsumer<Caller, Request> work) {
         return Call.http(method, root + path, operation, (caller, request) -> {
             work.accept(caller, request);

@@ -12,7 +12,7 @@ import dev.roster.server.registry.index.IndexedService;
 record GroupedName(String group, String name) {
     static final String DEFAULT_GROUP = "DEFAULT_GROUP";
 
-    /** Names this in the origin of an instance, and in the metadata of a definition. */
+    /** The entry that stores this name in an instance's origin, and in a definition's metadata. */
     static final String ENTRY = "nacos.service";
 
     private static final String SEPARATOR = "@@";
@@ -37,7 +37,7 @@ record GroupedName(String group, String name) {
                 .orElse(service.definition().metadata().getOrDefault(ENTRY, "")));
     }
 
-    /** Returns the name of a service: the one that was written down if that leads to it, else the one that its key spells. */
+    /** Returns the name of a service: the stored one if it maps to this key, else the one parsed from the key. */
     static GroupedName of(ServiceKey key, String written) {
         GroupedName name = split(written, SEPARATOR, DEFAULT_GROUP);
         return !written.isEmpty() && name.key(key.namespace()).equals(key)
@@ -52,7 +52,7 @@ record GroupedName(String group, String name) {
         if (ForeignNames.service(plain).value().equals(plain) && equals(split(plain, JOINT, DEFAULT_GROUP))) {
             return new ServiceKey(namespace, new ServiceName(plain));
         }
-        // The hash of an id tells upper from lower case, as Nacos does. The line break makes sure that there is one.
+        // The hash of an id is case-sensitive, as Nacos is. The line break forces a hash.
         return new ServiceKey(namespace, new ServiceName(ForeignNames.id((usual ? "" : group) + '\n' + name).value()));
     }
 

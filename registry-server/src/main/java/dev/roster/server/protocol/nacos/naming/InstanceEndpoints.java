@@ -44,7 +44,6 @@ public final class InstanceEndpoints implements Calls {
     private final Lookups lookups;
     private final UdpSubscribers subscribers;
 
-    /** Makes them. */
     public InstanceEndpoints(ServiceCatalog catalog, InstanceHealth health, Lookups lookups,
             UdpSubscribers subscribers) {
         this.catalog = catalog;
@@ -106,7 +105,7 @@ public final class InstanceEndpoints implements Calls {
         }
     }
 
-    /** A beat that describes its instance registers it if it is unknown. After any other, the client does. */
+    /** A beat that describes its instance registers it if it is unknown. After any other, the client registers it. */
     private CompletableFuture<Reply> beat(Caller caller, Request request) {
         boolean describes = request.fields().has("beat");
         Fields described = describes ? request.fields().object("beat") : request.fields();
@@ -125,7 +124,7 @@ public final class InstanceEndpoints implements Calls {
         if (!request.fields().flag("heartBeat", false)) {
             register(caller, request, request.fields());
         } else if (!renew(caller, key(request, request.fields()))) {
-            // Nacos says this with status 200.
+            // Nacos reports this with status 200.
             return completedFuture(Reply.json(Json.object().put("code", INSTANCE_NOT_FOUND)
                     .put("message", "instance not found").putNull("data")));
         }
@@ -136,7 +135,7 @@ public final class InstanceEndpoints implements Calls {
         return catalog.renew(caller, List.of(key)).isEmpty() && reportBeat(caller, key);
     }
 
-    /** Tells whether the instance is there. */
+    /** Reports a beat; returns whether the instance exists. */
     private boolean reportBeat(Caller caller, InstanceKey key) {
         try {
             return AuditContext.outside(() -> {
@@ -144,7 +143,7 @@ public final class InstanceEndpoints implements Calls {
                 return true;
             });
         } catch (CheckNotFoundException e) {
-            // It is persistent, or lives by a connection.
+            // It is persistent, or bound to a connection.
             return true;
         } catch (InstanceNotFoundException e) {
             return false;

@@ -25,20 +25,20 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
-/** Answers questions for services from the index of their tenant. Thread-safe; never blocks. */
+/** Serves service lookups from the index of their tenant. Thread-safe; never blocks. */
 public final class Lookups {
-    /** At a time: an idle index is dropped. */
+    /** Maximum indexed tenants at a time; an idle index is dropped. */
     private static final int MAX_TENANTS = 1024;
 
-    /** From so many on, only tenants that hold something get an index, so that made-up names keep no real one out. */
+    /** Above this, only non-empty tenants get an index, so that made-up names cannot crowd out real ones. */
     private static final int MAX_TENANTS_FOR_EMPTY = 256;
 
     private static final int MAX_CACHED_CHARACTERS = 8 * 1024 * 1024;
     private static final int POLL_MILLIS = 10_000;
 
     /**
-     * Clients drop an answer whose {@code lastRefTime} is less than that of the one before, and clocks of members differ. So it is the
-     * revision, added to a time later than any that a client has heard from Nacos.
+     * Clients drop a response whose {@code lastRefTime} is less than that of the one before, and clocks of members
+     * differ. So it is the revision, added to a time later than any that a client has received from Nacos.
      */
     private static final long REF_TIME_BASE = 4_000_000_000_000L;
 
@@ -54,7 +54,6 @@ public final class Lookups {
     /** Some of the names of a group's services, and how many it has. */
     record Page(int count, List<String> names) {}
 
-    /** Makes it. */
     public Lookups(RegistryIndexes indexes, Namespaces namespaces) {
         this.indexes = indexes;
         this.namespaces = namespaces;
@@ -125,7 +124,7 @@ public final class Lookups {
         return NacosInstance.shown(instance).json(!instance.registration().isPersistent());
     }
 
-    /** Nacos counts only the clusters that were asked for, and protects at the threshold already. */
+    /** Nacos counts only the requested clusters, and its threshold is inclusive. */
     private static boolean protects(double threshold, List<RegisteredInstance> enabled) {
         return threshold > 0 && !enabled.isEmpty()
                 && enabled.stream().filter(instance -> instance.status().isHealthy()).count() <= threshold

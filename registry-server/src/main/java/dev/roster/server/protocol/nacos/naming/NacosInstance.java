@@ -60,7 +60,7 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
     private static final CheckMethod TCP = new CheckMethod.Tcp(null,
             new CheckMethod.Schedule(Duration.ofSeconds(5), Duration.ofSeconds(3), 1, 2));
 
-    /** What tells the instances of a service apart. */
+    /** The identity of an instance within a service. */
     record Address(String ip, int port, String cluster) {
         private static final Pattern CLUSTER = Pattern.compile("[\\w.-]{1,63}");
         private static final Pattern IP = Pattern.compile("\\p{Graph}{1,253}");
@@ -119,12 +119,12 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
         return origin == null ? "" : origin.details().getOrDefault(name, "");
     }
 
-    /** Returns the id of the connection that has registered an instance last, empty if it lives by none. */
+    /** Returns the id of the connection that has registered an instance last, empty if it is bound to none. */
     static String connection(RegisteredInstance instance) {
         return detail(instance, CONNECTION);
     }
 
-    /** Returns a registration after an update by the open API. It notes how it was, for {@link #over}. */
+    /** Returns a registration after an update by the open API. It records the previous state, for {@link #over}. */
     static Registration updated(RegisteredInstance present, Fields update) {
         Origin origin = present.origin(PROTOCOL);
         if (origin == null) {
@@ -213,7 +213,7 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
         ForeignRegistration declared = new ForeignRegistration(service.key(NamespaceName.DEFAULT).name().value(),
                 address.toString(),
                 address.ip, address.port, List.of(), metadata);
-        // Where there is a check, that says whether it is healthy.
+        // If there is a check, the check determines health.
         InstanceStatus health = healthy || !checks.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN;
         return new Registration(declared.endpoint(Boolean.parseBoolean(metadata.get("secure")), Map.of()), ttl,
                 enabled ? health : InstanceStatus.OUT_OF_SERVICE,
@@ -229,7 +229,7 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
         return UUID.nameUUIDFromBytes(Json.bytes(List.of(weight, enabled, new TreeMap<>(metadata)))).toString();
     }
 
-    /** As in Nacos, what is no number counts as not said. */
+    /** As in Nacos, a non-numeric value counts as absent. */
     private Duration time(String entry, int usualSeconds) {
         String millis = metadata.getOrDefault(entry, "");
         return MILLIS.matcher(millis).matches()

@@ -30,7 +30,6 @@ public final class NamingRpcs implements Calls {
     private final Registrants registrants;
     private final Lookups lookups;
 
-    /** Makes them. */
     public NamingRpcs(ServiceCatalog catalog, Registrants registrants, Lookups lookups) {
         this.catalog = catalog;
         this.registrants = registrants;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record Query(ServiceKey key, GroupedName service, String clusters, boolean healthyOnly) {
     private static final int MAX_CLUSTERS_CHARACTERS = 512;
 
-    /** Reads it, and refuses a caller who may not read the service. */
+    /** Reads a query, and denies a caller who may not read the service. */
     static Query read(Caller caller, Request request) {
         Fields fields = request.fields();
         GroupedName service = GroupedName.read(fields);
@@ -36,12 +36,12 @@ record Query(ServiceKey key, GroupedName service, String clusters, boolean healt
         return new Query(key, service, clusters, fields.flag("healthyOnly", false));
     }
 
-    /** Finds the service. Unlike the index, Nacos tells upper from lower case. */
+    /** Finds the service. Unlike the index, Nacos is case-sensitive. */
     Optional<IndexedService> find(RegistrySnapshot snapshot) {
         return snapshot.find(key.name().value()).filter(found -> found.key().equals(key));
     }
 
-    /** Returns the instances in its clusters, however they are. */
+    /** Returns the instances in its clusters, whatever their status. */
     Stream<RegisteredInstance> instances(RegistrySnapshot snapshot) {
         Set<String> wanted = Set.copyOf(List.of(clusters.split(",", -1)));
         return find(snapshot).map(IndexedService::instances).orElse(List.of()).stream()

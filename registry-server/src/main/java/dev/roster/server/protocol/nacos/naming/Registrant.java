@@ -19,13 +19,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The instances that one connection wants registered. Its client says each only once, so they are kept here to be restored.
+ * The instances that one connection has registered. Its client sends each only once, so they are kept here to be
+ * restored.
  *
- * <p>Thread-safe; methods wait for the store. What is done to a service is done under its lock, and only while the connection is open. So
- * once {@link #end} has had every lock, nothing is registered behind its back.
+ * <p>Thread-safe; methods block on the store. A service is changed under its lock, and only while the connection is
+ * open. So once {@link #end} has acquired every lock, nothing more can be registered.
  */
 final class Registrant {
-    /** About so many services of one connection are registered at the same time. */
+    /** Lock stripes: about this many services of one connection can be registered concurrently. */
     private static final int LOCKS = 32;
 
     private final ClientConnection connection;
@@ -53,7 +54,7 @@ final class Registrant {
     void replace(Caller caller, ServiceKey service, List<NacosInstance> instances) {
         Map<InstanceKey, Held> wanted = new LinkedHashMap<>();
         for (NacosInstance instance : instances) {
-            // Refuses the whole batch if one is out of bounds.
+            // Rejects the whole batch if one is out of bounds.
             var _ = instance.connected(connection.id(), null);
             InstanceKey key = instance.address().key(service);
             wanted.put(key, new Held(this, caller, key, instance));
@@ -71,7 +72,9 @@ final class Registrant {
         });
     }
 
-    /** Removes what the connection has of a service. If it has nothing, it means what it had before it reconnected. */
+    /**
+     * Removes the connection's instances of a service. If it has none, the client means one from before it reconnected.
+     */
     void deregister(Caller caller, InstanceKey named) {
         locked(named.service(), present -> {
             if (present.isEmpty()) {
@@ -114,7 +117,7 @@ final class Registrant {
         }
     }
 
-    /** Comes before the removal: what is no longer renewed lapses, even if the store refuses now. */
+    /** Runs before the removal: an instance that is no longer renewed expires, even if the store fails now. */
     private List<Held> forget(Map<InstanceKey, Held> present, Predicate<InstanceKey> which) {
         List<Held> forgotten = present.values().stream().filter(held -> which.test(held.key)).toList();
         for (Held held : forgotten) {

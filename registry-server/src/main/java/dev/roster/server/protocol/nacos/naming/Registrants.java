@@ -40,7 +40,7 @@ public final class Registrants {
     private final Set<Registrant> all = ConcurrentHashMap.newKeySet();
     private volatile long renewedAtNanos;
 
-    /** Makes it, with threads that may wait for the store. */
+    /** Takes threads that may block on the store. */
     public Registrants(ServiceCatalog catalog, CallPipeline gate, Executor threads, MeterRegistry meters) {
         this.catalog = catalog;
         this.gate = gate;
@@ -108,7 +108,7 @@ public final class Registrants {
                 return true;
             });
         } catch (RuntimeException e) {
-            // The edge of the task: the next round or the time to live makes up for it. The gate logs what nobody foresaw.
+            // The next round or the TTL makes up for any failure. The pipeline logs unexpected ones.
             log.debug("Instances of Nacos are not {} now: {}", verb, gate.problem(e).detail());
             return false;
         }

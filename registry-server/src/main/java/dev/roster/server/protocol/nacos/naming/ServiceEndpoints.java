@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Services in the open API. What Nacos says of one is in its definition. */
+/** Services in the open API. Their Nacos attributes are stored in the service definition. */
 public final class ServiceEndpoints implements Calls {
     static final Operation LIST = Operation.read("service.list").blocking();
 
@@ -40,7 +40,6 @@ public final class ServiceEndpoints implements Calls {
     private final ServiceDefinitions definitions;
     private final Lookups lookups;
 
-    /** Makes them. */
     public ServiceEndpoints(ServiceDefinitions definitions, Lookups lookups) {
         this.definitions = definitions;
         this.lookups = lookups;
@@ -108,7 +107,7 @@ public final class ServiceEndpoints implements Calls {
             ServiceDefinition definition = query.find(snapshot).orElseThrow(() -> missing(query)).definition();
             Map<String, String> metadata = new TreeMap<>(definition.metadata());
             metadata.remove(GroupedName.ENTRY);
-            // Tenant and name have other fields from one generation to the next.
+            // The field names for tenant and name differ between generations.
             return Json.object().put("namespaceId", tenant).put("namespace", tenant)
                     .put("groupName", query.service().group())
                     .put("name", query.service().name()).put("serviceName", query.service().name())

@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 /** The subscriptions of one connection. Belongs to the thread of that connection. */
 final class Subscriber {
     /**
-     * When a new subscription is pushed though nothing has changed. A client that subscribes again after a reconnect ignores the answer. And
-     * a push may overtake the answer, which then replaces it in the client's cache.
+     * Delays after which a new subscription is pushed even without a change. A client that resubscribes after a
+     * reconnect ignores the response. And a push may overtake the response, which then overwrites it in the client's
+     * cache.
      */
     private static final List<Duration> REPEATS = List.of(Duration.ofMillis(500), Duration.ofSeconds(3));
 

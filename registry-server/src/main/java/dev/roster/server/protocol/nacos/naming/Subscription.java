@@ -9,7 +9,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a service, or which services there are, until it is ended. Changes that come while one is told are told together afterwards. Thread-safe. */
+/**
+ * Watches a service, or the list of services, until it is ended. Changes during a notification are coalesced into the
+ * next. Thread-safe.
+ */
 final class Subscription {
     private final RegistryIndex index;
     private final Caller caller;
@@ -19,7 +22,7 @@ final class Subscription {
     private @Nullable CompletableFuture<Void> waiting;
     private boolean ended;
 
-    /** Makes it, for a listener that is called on an executor with one thread. */
+    /** The listener is called on the executor, which must be single-threaded. */
     Subscription(RegistryIndex index, Caller caller, @Nullable ServiceKey service, Executor executor,
             Consumer<RegistrySnapshot> listener) {
         this.index = index;

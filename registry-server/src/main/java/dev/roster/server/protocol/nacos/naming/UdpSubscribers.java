@@ -57,7 +57,7 @@ public final class UdpSubscribers {
 
     private record Entry(Subscription subscription, long polledAtNanos) {}
 
-    /** Makes it, with one thread that writes and sends all pushes. */
+    /** Takes a single-threaded executor that encodes and sends all pushes. */
     public UdpSubscribers(Lookups lookups, Reauthorization reauthorization, Sender sender, Executor lane,
             LongSupplier nanoTime) {
         this.lookups = lookups;
@@ -67,7 +67,7 @@ public final class UdpSubscribers {
         this.nanoTime = nanoTime;
     }
 
-    /** Forgets those who no longer poll. To be called every few seconds. */
+    /** Removes subscribers that no longer poll. Call every few seconds. */
     public synchronized void sweep() {
         long now = nanoTime.getAsLong();
         entries.entrySet().stream().filter(entry -> now - entry.getValue().polledAtNanos > LIFETIME.toNanos())
@@ -83,7 +83,8 @@ public final class UdpSubscribers {
     }
 
     private synchronized void add(Target target, Subscription subscription, RegistrySnapshot seen) {
-        // One that waits is kept: a client ignores the answer to the poll after a push, so a change in it must still be pushed.
+        // Keep an existing subscription: a client ignores the poll response after a push, so that change must still be
+        // pushed.
         Entry known = entries.computeIfPresent(target,
                 (_, entry) -> new Entry(entry.subscription, nanoTime.getAsLong()));
         InetAddress address = target.socket.getAddress();

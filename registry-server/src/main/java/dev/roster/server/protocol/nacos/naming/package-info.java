@@ -1,4 +1,4 @@
-/** Nacos' naming service on the registry: instances that live by a connection, by beats or for good, lookups, and pushes. */
+/** Nacos' naming service on the registry: connection-bound, heartbeat and persistent instances, lookups, and pushes. */
 @NullMarked
 package dev.roster.server.protocol.nacos.naming;
 

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Which members refuse new keys for lack of room. Unlike etcd's, these alarms are measured and not stored: they end by themselves, and nobody
- * can raise or silence one. There is none for corruption, since a member stops at damaged data.
+ * Reports which members reject new keys for lack of space. Unlike etcd's, these alarms are measured, not stored: they
+ * clear automatically, and cannot be raised or silenced. There is none for corruption, since a member stops on corrupt
+ * data.
  */
 public final class Alarms {
 
@@ -26,7 +27,7 @@ public final class Alarms {
     private final BooleanSupplier storeIsFull;
 
     /**
-     * Makes it.
+     * Creates the alarms.
      *
      * @param storeIsFull whether the store has no room for keys, which is so on all members or on none
      */
@@ -41,7 +42,7 @@ public final class Alarms {
         return usage.diskFull() || storeIsFull.getAsBoolean();
     }
 
-    /** Answers the call Alarm, for which it asks the other members. */
+    /** Serves the call Alarm, by querying the other members. */
     AlarmResponse answer(Caller caller, AlarmRequest request) {
         if (request.getAction() == AlarmRequest.Action.GET) {
             return AlarmResponse.newBuilder().addAllAlarms(raised(request.getAlarm())).build();

@@ -52,7 +52,6 @@ public final class AuthService implements EtcdService {
     private final Tickets tickets;
     private final Headers headers;
 
-    /** Makes it. */
     public AuthService(EtcdUsers users, EtcdRoles roles, Tickets tickets, Headers headers) {
         this.users = users;
         this.roles = roles;
@@ -129,11 +128,11 @@ public final class AuthService implements EtcdService {
 
     private Message authenticate(Caller caller, AuthenticateRequest request) {
         if (!users.isEnabled()) {
-            // On this very text clients go on without a token.
+            // Clients match this exact text, and then continue without a token.
             throw new EtcdException(
                     Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled"));
         }
-        // A token in place of the password comes back as it is, so it keeps its limits and its end.
+        // A token given as the password is returned as it is, so it keeps its limits and its expiry.
         String token = caller.means() == Caller.Means.TOKEN ? request.getPassword() : tickets.issue(caller);
         return AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build();
     }
@@ -177,7 +176,7 @@ public final class AuthService implements EtcdService {
         roles.revoke(caller, request.getRole(), range(request.getKey(), request.getRangeEnd()));
     }
 
-    /** Some clients say "all keys" by an empty beginning. */
+    /** Some clients express "all keys" with an empty start key. */
     private static KeyRange range(ByteString key, ByteString end) {
         return KeyMessages.range(key.isEmpty() && !end.isEmpty() ? KeyMessages.ZERO : key, end);
     }

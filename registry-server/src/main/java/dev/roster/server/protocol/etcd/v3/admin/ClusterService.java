@@ -26,7 +26,6 @@ public final class ClusterService implements EtcdService {
     private final ReadFence fence;
     private final Headers headers;
 
-    /** Makes it. */
     public ClusterService(EtcdMembers members, ReadFence fence, Headers headers) {
         this.members = members;
         this.fence = fence;

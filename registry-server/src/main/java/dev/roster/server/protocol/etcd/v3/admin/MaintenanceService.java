@@ -27,7 +27,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The calls of the service Maintenance that tell how a member is. */
+/** The calls of the service Maintenance that report a member's status. */
 public final class MaintenanceService implements EtcdService {
 
     private final ClusterView cluster;
@@ -37,7 +37,6 @@ public final class MaintenanceService implements EtcdService {
     private final Tree tree;
     private final Headers headers;
 
-    /** Makes it. */
     public MaintenanceService(ClusterView cluster, UsageSurvey survey, Alarms alarms, Keys keys, Tree tree,
             Headers headers) {
         this.cluster = cluster;

@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The call Snapshot of the service Maintenance: a backup of all of Roster, which {@code bin/roster restore} takes. It goes to a file first,
- * since a slow client could outlast the history that a backup is read from; so a member makes one at a time.
+ * The call Snapshot of the service Maintenance: a backup of all of Roster, which {@code bin/roster restore} takes. It
+ * goes to a file first, since a slow client could outlast the history that a backup is read from; so a member serves
+ * one at a time.
  */
 public final class SnapshotService implements EtcdService {
 
@@ -40,9 +41,9 @@ public final class SnapshotService implements EtcdService {
     private final Semaphore turn = new Semaphore(1);
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param directory for this alone, and readable by the server's user alone
+     * @param directory dedicated to it, and readable only by the server's user
      * @param stateBytes what the store takes in memory, which is more than its backup does
      */
     public SnapshotService(Backups backups, Path directory, LongSupplier stateBytes) {

@@ -170,7 +170,7 @@ public final class ConcurrencyService implements EtcdService {
         return new EtcdException(Status.UNKNOWN.withDescription(text));
     }
 
-    /** Tells who leads an election, and then each new leader and each value that one proclaims. */
+    /** Streams the current leader of an election, then each new leader and each proclaimed value. */
     private final class Observation implements StreamHandler<LeaderRequest> {
         private final Caller caller;
         private final Responses responses;

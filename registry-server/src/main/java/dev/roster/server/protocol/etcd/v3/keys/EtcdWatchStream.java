@@ -26,28 +26,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one stream. No event is queued: a watcher that has something to tell waits for its turn, and reads it from the history
- * when the client takes more. So the further a client is behind, the more revisions a response has, and one that never reads costs only
- * its watchers.
+ * The watchers of one stream. No event is queued: a watcher with pending events waits for its turn, and reads them from
+ * the history when the client is ready. So the further a client lags, the more revisions a response has, and one that
+ * never reads costs only its watchers.
  *
- * <p>Clients resume after the revision of a progress response. For a whole stream that must be one up to which every watcher has told all,
- * and beyond which none has told anything. So while such a response is owed, watchers read up to its revision and no further.
+ * <p>Clients resume after the revision of a progress response. For a whole stream, every watcher must have sent all
+ * events up to that revision, and none beyond it. So while such a response is pending, watchers read no further than
+ * its revision.
  */
 final class EtcdWatchStream implements StreamHandler<WatchRequest> {
 
     /**
-     * How often a quiet watcher that asks for it is told how far it is. etcd waits ten minutes, but here the history may be over by then
-     * because others write, and the watcher could not resume.
+     * Interval of progress notifications for an idle watcher that requests them. etcd waits ten minutes, but by then
+     * other writers may have caused compaction here, and the watcher could not resume.
      */
     static final int PROGRESS_SECONDS = 5;
 
-    /** How often it is told so although no revision has passed, as in etcd. */
+    /** Interval of progress notifications while the revision does not advance, as in etcd. */
     private static final int IDLE_SECONDS = 600;
 
-    /** What a watcher reads in one turn, but for the rest of a revision. */
+    /** Bytes that a watcher reads per turn, plus the rest of the last revision. */
     private static final int TURN_BYTES = 64 * 1024;
 
-    /** After so many turns the other streams of the thread have theirs. */
+    /** Turns before yielding to the other streams of the thread. */
     private static final int TURNS_IN_A_ROW = 256;
 
     /** Opens watches for the caller of the stream, as {@link dev.roster.server.kv.KeyWatches#open} does. */
@@ -62,10 +63,10 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
     private final Responses responses;
     private final Map<Long, Watcher> watchers = new HashMap<>();
 
-    /** Those that may have something to tell, in the order of their turns. */
+    /** Watchers that may have pending events, in turn order. */
     private final SequencedSet<Watcher> due = new LinkedHashSet<>();
 
-    /** Those that have reached the revision of {@link #owedProgress}, and have more to tell after it. */
+    /** Watchers that have reached the revision of {@link #owedProgress}, and have more events after it. */
     private final List<Watcher> ahead = new ArrayList<>();
 
     private @Nullable ResponseHeader owedProgress;
@@ -143,7 +144,7 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
         }
     }
 
-    /** A client that has come from a member which is further on gets no answer yet: it would resume before what it has seen. */
+    /** Skipped if the client came from a member that is further ahead: it would resume before what it has seen. */
     private void oweProgress(ResponseHeader present) {
         if (watchers.values().stream().allMatch(watcher -> watcher.told <= present.getRevision())) {
             owedProgress = present;
@@ -182,10 +183,10 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
         private final WatchResponses form;
         private final boolean wantsProgress;
 
-        /** Of the copies of its range. The rest is the same for all watchers, and bounded by their number. */
+        /** Memory of the copies of its range. The rest is constant per watcher, and bounded by their number. */
         private final long heldBytes;
 
-        /** The revision after which the client would resume, and at which of the stream's seconds it was told. */
+        /** The revision after which the client would resume, and the stream's second at which it was sent. */
         private long told;
         private long toldAt = seconds;
         private boolean canceled;
@@ -235,7 +236,8 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
         private void tell(List<KeyWatch.Change> changes, long reached) {
             long bytes = form.bytesOf(changes);
             if (bytes > KeyLimits.MAX_ANSWER_BYTES) {
-                // Told as a compaction, after which clients read the keys anew. After an error they would ask for the same again.
+                // Reported as a compaction, after which clients reread the keys. After an error they would retry the
+                // same watch.
                 cancel(headers.at(0), reached + 1,
                         "roster: the events of one revision have " + bytes + " bytes, expected at most "
                                 + KeyLimits.MAX_ANSWER_BYTES + "; read the keys again and watch from there");

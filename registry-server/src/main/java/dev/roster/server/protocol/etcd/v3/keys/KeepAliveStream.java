@@ -10,15 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Answers keep-alives in the order of their requests. All leases of a client share one stream, and each answer waits for the leader, so
- * many are under way at a time. A failure ends the stream: a time to live of 0 would make the client give its lease up.
+ * Responds to keep-alives in request order. All leases of a client share one stream, and each response waits for the
+ * leader, so many are in flight at a time. A failure ends the stream: a TTL of 0 would make the client abandon its
+ * lease.
  */
 final class KeepAliveStream implements StreamHandler<LeaseRef> {
 
-    /** The leader answers ten times a second, so this is enough for 100,000 leases of 10 s. */
+    /** The leader responds ten times a second, so this is enough for 100,000 leases of 10 s. */
     static final int MAX_PENDING = 4096;
 
-    /** About what one takes in memory until it is answered. */
+    /** Approximate memory of a pending keep-alive. */
     private static final int PENDING_BYTES = 512;
 
     private final Function<LeaseRef, CompletableFuture<Message>> keepAlive;

@@ -14,7 +14,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import java.util.Map;
 
-/** Keys, values and ranges, from messages and into them. */
+/** Converts keys, values and ranges to and from messages. */
 public final class KeyMessages {
 
     /** As the end of a range: no end. As its beginning: the least key. */
@@ -23,7 +23,7 @@ public final class KeyMessages {
     /** Up to here a copy of a value costs less than a view of it. */
     private static final int COPIED_BYTES = 256;
 
-    /** Most of a key that an entry of the audit log shows. */
+    /** Maximum bytes of a key in an audit entry. */
     private static final int AUDITED_BYTES = 200;
 
     private KeyMessages() {}

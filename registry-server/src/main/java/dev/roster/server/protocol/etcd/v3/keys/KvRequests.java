@@ -24,10 +24,12 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.util.stream.Stream;
 
-/** Makes operations of the requests of KV, and refuses what etcd refuses before it looks at any key. */
+/** Converts KV requests to operations, and rejects what etcd rejects before it reads any key. */
 final class KvRequests {
 
-    /** Longest list of a transaction, as in etcd. A nested one has what the longest list around it leaves. */
+    /**
+     * Maximum length of a transaction's lists, as in etcd. A nested one gets what the longest enclosing list leaves.
+     */
     private static final int MAX_LIST = 128;
 
     private KvRequests() {}

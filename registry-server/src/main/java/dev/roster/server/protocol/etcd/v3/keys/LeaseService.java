@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 /** The service {@code etcdserverpb.Lease}. */
 public final class LeaseService implements EtcdService {
 
-    /** As in etcd: a shorter time to live is raised, a longer one refused. */
+    /** As in etcd: a shorter time to live is raised, a longer one rejected. */
     private static final long LEAST_SECONDS = 2;
     private static final long MOST_SECONDS = 9_000_000_000L;
 
@@ -79,7 +79,7 @@ public final class LeaseService implements EtcdService {
 
     private CompletableFuture<Message> keepAlive(Caller caller, LeaseRef lease) {
         long id = lease.getID();
-        // From before the lease was found alive: whoever watches from this revision on cannot miss its end.
+        // Taken before the lease is found alive, so a watch from this revision cannot miss its expiry.
         ResponseHeader header = headers.now();
         return leases.keepAlive(caller, tree, new LeaseId(id))
                 .thenApply(ttl -> LeaseResponse.newBuilder().setHeader(header)

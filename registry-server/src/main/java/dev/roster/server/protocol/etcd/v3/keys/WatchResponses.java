@@ -16,19 +16,19 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Makes the responses for one watcher, as its client has asked for them.
+ * Builds the responses for one watcher, with the options of its request.
  *
  * @param id of the watcher, within its stream
- * @param puts whether it is told of them, and likewise {@code deletions}
- * @param withPrevious whether events tell what was there before
- * @param fragments whether the client puts a response together from several
+ * @param puts whether it receives puts, and likewise {@code deletions}
+ * @param withPrevious whether events include the previous value
+ * @param fragments whether the client reassembles a response from several
  */
 record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrevious, boolean fragments) {
 
     /** Stands for no watcher, or for all of a stream. */
     static final long NO_WATCHER = -1;
 
-    /** As in etcd, half of what gRPC's clients take unless they are told otherwise. */
+    /** As in etcd: half the default message limit of gRPC clients. */
     private static final int FRAGMENT_BYTES = 2 * 1024 * 1024;
 
     /** What a key takes in an event beside itself and its value, at most. */
@@ -40,7 +40,7 @@ record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrev
                 request.getFragment());
     }
 
-    /** Answers the request for a watcher that is not made. */
+    /** Returns the response to a rejected create request. */
     static WatchResponse refused(ResponseHeader header, String reason) {
         return WatchResponse.newBuilder().setHeader(header).setWatchId(NO_WATCHER).setCreated(true).setCanceled(true)
                 .setCancelReason(reason).build();
@@ -53,7 +53,7 @@ record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrev
         return "rpc error: code = " + code + " desc = " + status.getDescription();
     }
 
-    /** Begins a response. As it is, it tells of progress. */
+    /** Begins a response; without further fields it is a progress notification. */
     WatchResponse.Builder response(ResponseHeader header) {
         return WatchResponse.newBuilder().setHeader(header).setWatchId(id);
     }

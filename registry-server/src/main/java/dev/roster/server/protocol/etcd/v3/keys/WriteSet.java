@@ -18,8 +18,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * What some operations may put and delete. The store refuses a key that is written twice by the operations that run. etcd refuses it in
- * any branch, so that a wrong transaction fails whatever its compares say.
+ * The keys that some operations may put and delete. The store rejects a key written twice by the operations that run.
+ * etcd rejects it in any branch, so that an invalid transaction fails regardless of its compares.
  */
 final class WriteSet {
     private final NavigableSet<Key> puts = new TreeSet<>();
@@ -27,7 +27,7 @@ final class WriteSet {
 
     private WriteSet() {}
 
-    /** Refuses a transaction that could put a key twice, or both put and delete it. Deletions may overlap. */
+    /** Rejects a transaction that could put a key twice, or both put and delete it. Deletions may overlap. */
     static void check(Txn txn) {
         new WriteSet().include(txn);
     }
