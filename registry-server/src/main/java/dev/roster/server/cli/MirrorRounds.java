@@ -36,10 +36,7 @@ final class MirrorRounds {
         return take(steps, preview);
     }
 
-    /**
-     * Runs a further round. While a server is unreachable, the copies of its instances stay, as in the caches of its
-     * own clients.
-     */
+    /** Runs a further round. Copies from an unreachable server stay, as in the caches of its own clients. */
     void next() {
         toldBefore = told;
         told = new HashSet<>();

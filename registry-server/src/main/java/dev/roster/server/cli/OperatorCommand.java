@@ -99,8 +99,7 @@ public final class OperatorCommand {
                 .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
                 .addSubcommand(new ShrinkCommand(out)).addSubcommand(new ReadyCommand())
                 .addSubcommand(new AdminPasswordCommand())
-                // Take arguments literally: the last of several wins, '@' is not expanded, values may look like
-                // options.
+                // Take arguments literally: the last one wins, '@' is not expanded, values may look like options.
                 .setAllowOptionsAsOptionParameters(true).setAllowSubcommandsAsOptionParameters(true)
                 .setOverwrittenOptionsAllowed(true).setExpandAtFiles(false)
                 .registerConverter(Boolean.class, OperatorCommand::yes)

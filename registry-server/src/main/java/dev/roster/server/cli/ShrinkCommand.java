@@ -22,9 +22,7 @@ import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Removes members, authenticated by their certificate instead of an admin's password; used by the chart's scale-down.
- */
+/** Removes members, authenticated by their certificate, not an admin's password. The chart uses it to scale down. */
 @Command(name = "shrink", description = "Takes members out one at a time, by the members' port and certificate; the chart does so.", footer = "%nExample: bin/roster shrink --keep=a=10.0.0.1:7401 --remove=b=10.0.0.2:7401,c=10.0.0.3:7401 --certificates=tls")
 final class ShrinkCommand implements Callable<String> {
     private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -17,10 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that this member can bind its ports and reach the other members. Its own ports are bound briefly, never
- * called.
- */
+/** Checks that this member can bind its ports (briefly, without calling them) and reach the other members. */
 final class PortCheck {
     private static final String CHECK = "port";
     private static final int MAX_PORT = 65_535;

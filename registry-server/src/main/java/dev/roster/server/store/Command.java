@@ -72,8 +72,9 @@ public sealed interface Command
     /**
      * Grants a lease that keys may attach to.
      *
-     * @param id not {@link LeaseId#NONE}; a lease that exists already is refused with {@link LeaseExistsException}
-     * @param ttl from {@link #MIN_TTL} to {@link #LONGEST_TTL}; the deadline counts from when the leader applies the entry
+     * @param id not {@link LeaseId#NONE}; a lease that exists already is rejected with {@link LeaseExistsException}
+     * @param ttl from {@link #MIN_TTL} to {@link #LONGEST_TTL}; the deadline counts from when the leader applies the
+     *     entry
      */
     record GrantLease(LeaseId id, Duration ttl) implements Command {
 

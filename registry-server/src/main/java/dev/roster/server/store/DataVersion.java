@@ -21,9 +21,7 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Introduced keys: grants of the kind {@code kv}, in tokens too; quotas of keys; and leases of more than a day. */
     public static final DataVersion KEYS = new DataVersion(3);
 
-    /**
-     * Introduced Eureka and Consul clients: the origin of an instance, Consul's keys, and namespaces synced from Git.
-     */
+    /** Introduced Eureka and Consul clients: instance origins, Consul's keys, and namespaces synced from Git. */
     public static final DataVersion ORIGINS = new DataVersion(4);
 
     /** Introduced federation: data copied from other data centers, failover instances, and link state. */

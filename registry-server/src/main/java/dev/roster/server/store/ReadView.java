@@ -41,10 +41,7 @@ public interface ReadView {
     /** Tells whether all of these conditions hold. */
     boolean holds(List<Compare> compares);
 
-    /**
-     * Visits the keys of a range in key order, for as long as the visitor returns true. If it throws, keys may have
-     * been missed.
-     */
+    /** Visits a range in key order while the visitor returns true. If it throws, keys may have been missed. */
     void scan(KeyRange range, Predicate<KeyValue> visitor);
 
     /** Counts the keys that a read of a range must scan, including deleted ones in the history, up to a limit. */

@@ -72,7 +72,7 @@ public interface Store {
     /** Discards old revisions. */
     CompletableFuture<Compacted> compact(Compact command);
 
-    /** Replaces the whole state by that of a backup whose parts were put before. */
+    /** Replaces the entire state with a backup whose parts are already staged. */
     CompletableFuture<Restored> restore(Restore command);
 
     /**

@@ -27,7 +27,6 @@ public abstract sealed class StoreException extends RuntimeException {
             this.expected = expected;
         }
 
-        /** Returns the name of the argument. */
         public String field() {
             return field;
         }

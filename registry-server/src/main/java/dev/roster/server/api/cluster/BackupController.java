@@ -57,8 +57,7 @@ final class BackupController {
         try {
             backup.writeTo(response.getOutputStream());
         } catch (IOException e) {
-            // The client is gone. Fail anyway, or the audit log, which shows when the last backup was taken, would
-            // record "done".
+            // The client is gone. Fail anyway, or the audit log would record a backup that was never received.
             throw new ProblemException(
                     ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The caller has not taken the whole backup"));
         }

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads changes from requests. An error in a list element is reported with its path, such as
- * {@code changes[3].content}.
- */
+/** Reads changes from requests, and reports an error with its path, such as {@code changes[3].content}. */
 final class PublicationReader {
     private PublicationReader() {}
 

@@ -6,12 +6,11 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@code wait} parameter of a long poll. */
+/** Reads the wait time of a long poll; zero if the request gives none. */
 final class WaitReader {
 
     private WaitReader() {}
 
-    /** Returns how long to wait, zero if the request does not say. */
     static Duration read(@Nullable String text) {
         if (text == null) {
             return Duration.ZERO;

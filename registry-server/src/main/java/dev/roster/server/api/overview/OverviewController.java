@@ -52,7 +52,7 @@ final class OverviewController {
         this.fence = fence;
     }
 
-    /** Not heavy: every page of the console asks for it, and must not wait behind an import. */
+    /** Not CPU-heavy: every page of the console requests it, and must not wait behind an import. */
     @GetMapping("/api/v1/namespaces/{namespace}/overview")
     @RequiresRole(Role.READER)
     ResponseEntity<Overview> get(Caller caller, @PathVariable String namespace,

@@ -49,7 +49,7 @@ final class LongPoll implements SmartLifecycle {
         this.reauthorization = reauthorization;
     }
 
-    /** Reads the {@code wait} parameter; zero if it is absent. */
+    /** Reads the wait time of a request; zero if it is absent. */
     static Duration read(@Nullable String text) {
         if (text == null) {
             return Duration.ZERO;

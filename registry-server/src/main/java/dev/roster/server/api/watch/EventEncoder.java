@@ -49,10 +49,7 @@ final class EventEncoder {
     /** Size of the cache of encoded changes: a second or two of changes in a large cluster. */
     private static final long MAX_KEPT_BYTES = 16L * 1024 * 1024;
 
-    /**
-     * Maximum bytes of keys in one change; the command size bounds the values. Escaped, they still fit the client's
-     * line limit.
-     */
+    /** Maximum key bytes per change (values are bounded by the command). Escaped, they fit a line of the client. */
     private static final long MAX_KEY_BYTES = 8L * 1024 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger(EventEncoder.class);

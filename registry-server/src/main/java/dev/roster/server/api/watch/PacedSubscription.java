@@ -69,10 +69,7 @@ final class PacedSubscription implements Subscription {
         }
     }
 
-    /**
-     * One subscription, up to the change that does not fit. That change may arrive before the source has returned the
-     * subscription.
-     */
+    /** One subscription, up to the change that does not fit, which may arrive before the source has returned. */
     private final class Leg implements ChangeListener {
         private volatile @Nullable Subscription subscription;
         private volatile boolean over;

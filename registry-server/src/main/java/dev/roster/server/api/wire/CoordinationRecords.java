@@ -47,7 +47,7 @@ public final class CoordinationRecords {
                 line.taken(), line.claims().size() - line.holding(), claims(line, MAX_LISTED_CLAIMS));
     }
 
-    /** Returns a queue as a whole. */
+    /** Returns the state of a queue. */
     public static QueueState state(QueueLoad load) {
         return new QueueState(load.queue().namespace().value(), load.queue().name().value(), load.size(), load.taken(),
                 load.capacity(), load.revision(), load.oldestOfferedAt());

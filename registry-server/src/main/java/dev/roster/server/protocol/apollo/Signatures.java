@@ -37,10 +37,7 @@ public final class Signatures {
         return header(exchange, "Authorization").startsWith(SCHEME);
     }
 
-    /**
-     * Returns the signing key, or throws. Empty if the application needs none, so that keys can be rolled out to
-     * clients first.
-     */
+    /** Returns the signing key, or throws. Empty if the application needs none, so clients can get keys first. */
     Optional<AccessKey> verify(HttpExchange exchange, String app) {
         return keys.find(app, all -> signer(exchange, app, all));
     }

@@ -32,9 +32,7 @@ public final class ResponseCache {
     /** Approximate memory overhead of a cache entry. */
     private static final int ENTRY_BYTES = 1024;
 
-    /**
-     * Maximum wait for the leader's confirmation. After that, a stale response beats an application that cannot start.
-     */
+    /** Maximum wait for the leader. After that, a stale response beats an application that cannot start. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final ConfigEnvironments environments;
@@ -46,10 +44,7 @@ public final class ResponseCache {
                     + answer.basis.bytes())
             .build();
 
-    /**
-     * Requests whose response is being built. Identical requests wait here, instead of filling the CPU executor's
-     * queue.
-     */
+    /** Requests being built. Identical ones wait here, instead of filling the CPU executor's queue. */
     private final Map<ConfigRequest, CountDownLatch> making = new ConcurrentHashMap<>();
     private final Counter made;
     private final Counter unconfirmed;

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * The network allowlist and the UDP rate limit. A datagram's sender can be spoofed, to flood a victim with responses.
- * Thread-safe.
- */
+/** Network allowlist and UDP rate limit, since a spoofed sender could be flooded with responses. Thread-safe. */
 public final class DnsClientLimits {
 
     /** Addresses share this many counters by hash, so that spoofed ones take no memory. */

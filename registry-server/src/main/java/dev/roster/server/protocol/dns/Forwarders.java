@@ -53,7 +53,7 @@ public final class Forwarders {
         return !resolvers.isEmpty();
     }
 
-    /** Asks them; a failure is an answer with {@link Rcode#SERVFAIL}. */
+    /** Queries the forwarders; a failure is an answer with {@link Rcode#SERVFAIL}. */
     CompletableFuture<Answer> ask(Name name, int type) {
         if (!pending.tryAcquire()) {
             return CompletableFuture.completedFuture(Answer.error(Rcode.SERVFAIL));

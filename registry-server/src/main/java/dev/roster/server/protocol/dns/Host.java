@@ -31,10 +31,7 @@ sealed interface Host {
         return address == null ? name(text, Name.root).map(Named::new) : Optional.of(new Numeric(address));
     }
 
-    /**
-     * Returns the host of an instance. Prefers the IP address of a Eureka client: its host name often resolves only
-     * locally.
-     */
+    /** Returns an instance's host. Prefers a Eureka client's IP address: its name often resolves only locally. */
     static Optional<Host> of(RegisteredInstance instance) {
         Optional<Host> declared = of(instance.registration().endpoint().host());
         return declared.filter(Numeric.class::isInstance)

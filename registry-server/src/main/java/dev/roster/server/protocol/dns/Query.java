@@ -36,9 +36,7 @@ record Query(Message message, int bytes, boolean byUdp) {
     /** One for EDNS, and a signature, which is ignored. */
     private static final int MAX_ADDITIONAL = 2;
 
-    /**
-     * Parses a query; empty for a message without a header or a response, so that two servers cannot be made to loop.
-     */
+    /** Parses a query; empty for a response or a headerless message, so two servers cannot be made to loop. */
     static Optional<Query> read(byte[] bytes, boolean byUdp) {
         try {
             Header header = new Header(bytes);

@@ -40,7 +40,7 @@ public final class AdminException extends RuntimeException {
         MAJORITY_AT_RISK("re-configuration failed due to not enough started members"),
         /** The transfer target is not a voter. */
         BAD_TRANSFEREE("bad leader transferee"),
-        /** Roster does not do it, or not now; the message says why. */
+        /** Roster does not support it, or not now; the message says why. */
         UNSUPPORTED("not capable");
 
         private final String text;

@@ -92,9 +92,7 @@ final class InstanceReader {
                 status("status", Status.UP), details);
     }
 
-    /**
-     * Clients send the application in upper case. Only the VIP still has the spelling that other applications look up.
-     */
+    /** Clients send the application in upper case. Only the VIP keeps the spelling that others look up. */
     private String service(String app) {
         return EurekaInstance.split(Detail.VIP.in(details)).filter(app::equalsIgnoreCase).findFirst()
                 .orElse(app.toLowerCase(Locale.ROOT));

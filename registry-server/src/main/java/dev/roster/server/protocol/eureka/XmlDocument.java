@@ -54,9 +54,7 @@ final class XmlDocument implements Document {
         }
     }
 
-    /**
-     * Reads a body into the tree that its JSON would give. A document type is rejected, so no entity is ever resolved.
-     */
+    /** Reads a body into the tree that its JSON would give. A DOCTYPE is rejected, so no entity is resolved. */
     static JsonNode read(byte[] body) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);

@@ -118,7 +118,7 @@ public final class ClientConnection {
         peer.executor().execute(() -> pushes.withdraw(subject));
     }
 
-    /** Has a task run once at its end, on the thread of the connection. */
+    /** Runs a task once when the connection ends, on the connection's thread. */
     public void onEnd(Consumer<End> task) {
         var _ = ended.thenAcceptAsync(task, peer.executor());
     }

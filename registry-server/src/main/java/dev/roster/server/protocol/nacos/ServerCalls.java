@@ -22,10 +22,7 @@ public final class ServerCalls implements Calls {
 
     private static final Operation STATUS = Operation.read("status").open();
 
-    /**
-     * When clients log in again. Restarting all members invalidates every ticket, and older clients do not log in after
-     * a denial.
-     */
+    /** When clients log in again: a full restart voids all tickets, and older clients do not on a denial. */
     private static final int LOGIN_AGAIN_SECONDS = 30;
 
     private final Tickets tickets;

@@ -142,7 +142,7 @@ public final class Connection implements Peer {
         return hasRoom() && !all.isNearlyFullWith(0);
     }
 
-    /** Has a stream that {@linkplain #mayPush had to wait} try again. */
+    /** Schedules a retry for a stream that {@linkplain #mayPush had to wait}. */
     void pushLater(Runnable again) {
         if (isOpen()) {
             var _ = executor().schedule(again, PUSH_AGAIN.toMillis(), TimeUnit.MILLISECONDS);

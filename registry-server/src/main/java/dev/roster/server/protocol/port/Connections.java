@@ -96,9 +96,7 @@ public final class Connections {
         }
     }
 
-    /**
-     * Ends a shortage that has lasted since the previous call, so that no stream waits forever. Call every few seconds.
-     */
+    /** Ends a shortage that outlasted the previous call, so no stream waits forever. Call every few seconds. */
     public void relieve() {
         if (scarce) {
             cutWhile(largest -> !largest.mayPush());

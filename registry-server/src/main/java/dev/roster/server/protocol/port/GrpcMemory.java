@@ -113,9 +113,7 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
         }
     }
 
-    /**
-     * Sits behind gRPC's handler: releases written responses, and charges received data that no call has requested yet.
-     */
+    /** Follows gRPC's handler: releases written responses, and charges data that no call has requested yet. */
     static final class Frames extends ChannelDuplexHandler {
 
         /** Looking at all streams after every read would cost more than the read. */

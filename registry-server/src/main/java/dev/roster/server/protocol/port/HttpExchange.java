@@ -155,10 +155,7 @@ public final class HttpExchange implements Peer {
         }
     }
 
-    /**
-     * Sends a complete response. If another has begun, the connection is closed, so that the client sees it as
-     * truncated.
-     */
+    /** Sends a complete response. If another has begun, closes the connection, so the client sees truncation. */
     public void respond(int status, Map<String, String> headers, byte[] content) {
         send(content.length, () -> {
             HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,

@@ -128,10 +128,7 @@ final class Client {
         }, peer.executor());
     }
 
-    /**
-     * Reads an {@code addauth}. A password of Roster never becomes a digest, which others could read in an ACL and
-     * brute-force.
-     */
+    /** Reads an {@code addauth}. A Roster password never becomes a digest, which ACL readers could brute-force. */
     Request auth(Input in) {
         int _ = in.int32();
         String scheme = in.text();

@@ -89,7 +89,7 @@ public final class BatchMachine {
      */
     public record Batch(long clientId, long sequence, long oldestOutstanding, List<Command> commands) {
 
-        /** Most commands in a batch: more gained nothing when batching was measured. */
+        /** Maximum commands per batch: more gained nothing in measurements. */
         public static final int MAX_COMMANDS = 1024;
 
         public Batch {

@@ -101,7 +101,7 @@ final class MemberDirectory {
         }
     }
 
-    /** Notes that there may be data of a version from now on: programs that don't know it refuse to open the directory. */
+    /** Records that data of a version may exist from now on; older programs then refuse to open the directory. */
     void note(DataVersion version) {
         writeSynced(owner(), contentOf(version).getBytes(StandardCharsets.UTF_8));
     }

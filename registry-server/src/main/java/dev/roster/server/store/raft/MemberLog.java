@@ -98,7 +98,7 @@ final class MemberLog extends RaftLog {
         return tail;
     }
 
-    /** Has all readers forget the entries after an index, which were cut off. */
+    /** Makes all readers discard the truncated entries after an index. */
     void cutAfter(long index) {
         tail.cutAfter(index);
         readers.forEach(reader -> reader.cutAfter(index));

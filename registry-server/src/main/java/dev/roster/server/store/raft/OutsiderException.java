@@ -9,7 +9,7 @@ public final class OutsiderException extends RuntimeException {
 
     private final boolean removed;
 
-    /** Makes one for a member that was removed, or whose data is of another cluster. */
+    /** Creates the exception for a member that was removed, or whose data is of another cluster. */
     public OutsiderException(boolean removed) {
         super("not one of this cluster", null, false, false);
         this.removed = removed;

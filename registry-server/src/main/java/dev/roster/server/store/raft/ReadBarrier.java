@@ -132,7 +132,7 @@ final class ReadBarrier {
         }));
         synchronized (this) {
             if (!closed) {
-                // Without a leader each round fails at once, and would keep this thread as long as readers come.
+                // Without a leader each round fails immediately, and would occupy this thread while readers arrive.
                 completions.execute(this::begin);
                 return;
             }

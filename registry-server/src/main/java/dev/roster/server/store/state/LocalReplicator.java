@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  */
 public final class LocalReplicator implements Replicator {
 
-    /** Most commands that wait to be applied: about a tenth of a second of work. */
+    /** Maximum commands waiting to be applied: about a tenth of a second of work. */
     public static final int MAX_WAITING = 10_000;
 
     /** Retry delay when the queue is full. */

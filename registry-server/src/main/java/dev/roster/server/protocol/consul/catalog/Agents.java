@@ -37,10 +37,7 @@ final class Agents {
         return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address()));
     }
 
-    /**
-     * Returns the agent's service with an alias. If there are several, the last registered, which in Consul replaces
-     * the others.
-     */
+    /** Returns the agent's service with an alias: the last registered, which in Consul replaces the others. */
     Optional<RegisteredInstance> latest(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);
         if (found.size() > 1) {
@@ -55,10 +52,7 @@ final class Agents {
                 .anyMatch(other -> BY_AGE.compare(other, service) > 0);
     }
 
-    /**
-     * Returns the {@link #latest} for a change that must not hit another instance: it is rejected unless all earlier
-     * ones are down.
-     */
+    /** Returns the {@link #latest} for a change that must hit no other instance: all earlier ones must be down. */
     Optional<RegisteredInstance> only(RegistrySnapshot snapshot, Caller caller, String alias) {
         Optional<RegisteredInstance> latest = latest(snapshot, caller, alias);
         List<RegisteredInstance> found = candidates(snapshot, caller, alias);

@@ -6,10 +6,7 @@ import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 
-/**
- * Reports the health of the checks that sessions depend on. Thread-safe; may block, and throws until the member has
- * caught up.
- */
+/** The health of checks that sessions depend on. Thread-safe; may block, and throws until the member has caught up. */
 public final class NodeChecks {
     private static final Caller MEMBER = new Caller("(sessions)", Role.READER, Caller.Means.NONE, "local", null);
 

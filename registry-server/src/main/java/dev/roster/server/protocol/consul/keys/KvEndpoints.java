@@ -119,9 +119,7 @@ public final class KvEndpoints {
         return given.isEmpty() ? "" : given.getFirst();
     }
 
-    /**
-     * Rejects extra slashes: a script sends them when a variable is unset, and the cleaned path could match too much.
-     */
+    /** Rejects extra slashes: scripts send them for unset variables, and the cleaned path could match too much. */
     private Reply take(Caller caller, Step step) {
         if (SPARE_SLASHES.matcher(step.key()).find()) {
             throw ConsulError.invalid("key", step.key(), "a name before each slash");

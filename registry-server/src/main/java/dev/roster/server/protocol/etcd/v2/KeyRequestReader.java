@@ -32,10 +32,7 @@ final class KeyRequestReader {
         }
     }
 
-    /**
-     * Throws {@link KeyError} for what etcd rejects, and {@link InvalidArgumentException} for what is beyond Roster's
-     * limits.
-     */
+    /** Throws {@link KeyError} where etcd rejects it, {@link InvalidArgumentException} beyond Roster's limits. */
     static KeyRequest read(HttpExchange exchange, String key) {
         if (key.indexOf('\uFFFD') >= 0) {
             // Different keys would become one.

@@ -109,7 +109,7 @@ final class KeysHandler {
             return answer.begin(watch, headers(watch.opened()));
         });
         exchange.onClose(() -> call.cancel(false));
-        // Once the status has gone out, the end of the body is all that can be said. Clients ask again, and hear the reason.
+        // After the headers, a failure can only end the body. Clients retry, and then get the error.
         return call.exceptionallyCompose(failure -> answer.hasBegun() ? completedFuture(false) : call)
                 .thenRun(exchange::end);
     }

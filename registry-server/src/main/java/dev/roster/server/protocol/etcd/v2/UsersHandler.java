@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * {@code /v2/auth/users} and {@code /v2/auth/enable}. One request may make several changes, so it is validated before
- * the first.
- */
+/** {@code /v2/auth/users} and {@code /v2/auth/enable}. A request is validated before the first of its changes. */
 final class UsersHandler {
 
     private static final Operation GET = Operation.read("v2.user-get").needs(Role.ADMIN);

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call of etcd's API, for gRPC and the gateway alike. Failures of its handler are mapped by {@link Statuses}.
- * {@snippet : Call.named("etcdserverpb.KV/Put", PutRequest.getDefaultInstance()).at("kv/put").unary(PUT, this::put) }
+ *
+ * {@snippet :
+ * Call.named("etcdserverpb.KV/Put", PutRequest.getDefaultInstance()).at("kv/put").unary(PUT, this::put)
+ * }
  *
  * @param <Q> its request
  */

@@ -168,10 +168,7 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
         close(Status.OK);
     }
 
-    /**
-     * Rejects each request. A status right after the rejection would overtake it in the client, which then would not
-     * sign in.
-     */
+    /** Rejects each request. An immediate status would overtake that in the client, which would not sign in. */
     private final class Refusing implements StreamHandler<Q> {
         private final Message refusal;
         private final Status status;

@@ -26,9 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * How clients 1.x listen: they send the md5 of all they have, and the response waits until one differs. Thread-safe.
- */
+/** The long poll of 1.x clients: they send all their md5 values, and it returns when one differs. Thread-safe. */
 final class LongPolls {
 
     private static final String FIELD = "Listening-Configs";

@@ -72,9 +72,7 @@ final class Registrant {
         });
     }
 
-    /**
-     * Removes the connection's instances of a service. If it has none, the client means one from before it reconnected.
-     */
+    /** Removes the connection's instances of a service; if it has none, the one from before a reconnect. */
     void deregister(Caller caller, InstanceKey named) {
         locked(named.service(), present -> {
             if (present.isEmpty()) {

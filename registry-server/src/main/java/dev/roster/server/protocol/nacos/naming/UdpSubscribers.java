@@ -83,8 +83,7 @@ public final class UdpSubscribers {
     }
 
     private synchronized void add(Target target, Subscription subscription, RegistrySnapshot seen) {
-        // Keep an existing subscription: a client ignores the poll response after a push, so that change must still be
-        // pushed.
+        // Keep an existing one: a client ignores the poll response after a push, so its change must be pushed.
         Entry known = entries.computeIfPresent(target,
                 (_, entry) -> new Entry(entry.subscription, nanoTime.getAsLong()));
         InetAddress address = target.socket.getAddress();

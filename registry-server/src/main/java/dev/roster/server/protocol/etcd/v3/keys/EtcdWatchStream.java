@@ -236,8 +236,7 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
         private void tell(List<KeyWatch.Change> changes, long reached) {
             long bytes = form.bytesOf(changes);
             if (bytes > KeyLimits.MAX_ANSWER_BYTES) {
-                // Reported as a compaction, after which clients reread the keys. After an error they would retry the
-                // same watch.
+                // Reported as a compaction, so that clients reread the keys; after an error they would just retry.
                 cancel(headers.at(0), reached + 1,
                         "roster: the events of one revision have " + bytes + " bytes, expected at most "
                                 + KeyLimits.MAX_ANSWER_BYTES + "; read the keys again and watch from there");

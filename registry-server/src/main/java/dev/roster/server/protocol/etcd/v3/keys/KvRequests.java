@@ -27,9 +27,7 @@ import java.util.stream.Stream;
 /** Converts KV requests to operations, and rejects what etcd rejects before it reads any key. */
 final class KvRequests {
 
-    /**
-     * Maximum length of a transaction's lists, as in etcd. A nested one gets what the longest enclosing list leaves.
-     */
+    /** Maximum list length of a transaction, as in etcd. A nested one gets what the longest outer list leaves. */
     private static final int MAX_LIST = 128;
 
     private KvRequests() {}

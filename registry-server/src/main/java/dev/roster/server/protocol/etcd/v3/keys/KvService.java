@@ -127,10 +127,7 @@ public final class KvService implements EtcdService {
                 .orElse(READING_TXN);
     }
 
-    /**
-     * Returns the step that the audit log records for a transaction: its first deletion of a range, or else its first
-     * write.
-     */
+    /** Returns the step that is audited for a transaction: its first range deletion, else its first write. */
     private static Optional<RequestOp> widestWrite(TxnRequest request) {
         return KvRequests.leaves(request).filter(step -> step.hasRequestPut() || step.hasRequestDeleteRange())
                 .reduce((first, later) -> deletesRange(later) && !deletesRange(first) ? later : first);
