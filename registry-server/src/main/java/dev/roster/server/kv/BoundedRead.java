@@ -24,14 +24,14 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the keys of one answer from this member's replica, up to the limits of an answer. For one thread. */
+/** Reads the keys of one response from the local replica, within the response limits. Not thread-safe. */
 final class BoundedRead {
 
     private final Store store;
     private final Tree tree;
     private final ReadView view;
 
-    /** What the transaction has written so far; null unless it has made the revision of the view. */
+    /** The ranges that the transaction has written so far; null unless it produced the view's revision. */
     private @Nullable List<KeyRange> written;
     private int keys;
     private long bytes;
@@ -42,7 +42,7 @@ final class BoundedRead {
         this.view = view;
     }
 
-    /** Answers a query whose range is that in the store. */
+    /** Runs a query whose range is in store keys. */
     KeysFound find(KeyQuery stored, @Nullable Revision at) {
         KeyQuery query = stored.limit(Math.min(stored.limit(), KeyLimits.MAX_ANSWER_KEYS + 1));
         KeysFound found = at == null && written != null
@@ -58,7 +58,10 @@ final class BoundedRead {
         return new KeysFound(relative, found.more(), found.count());
     }
 
-    /** Answers a transaction from the view alone. Writes are not done: for one that has some, this shows whether it can be answered. */
+    /**
+     * Evaluates a transaction on the view without writing. For one with writes, this checks that its response would
+     * fit.
+     */
     TxnResult evaluate(Txn txn) {
         boolean holds = view.holds(tree.stored(txn.compares()));
         List<OperationResult> results = new ArrayList<>();
@@ -68,7 +71,7 @@ final class BoundedRead {
         return new TxnResult(holds, results, view.revision());
     }
 
-    /** Adds what a transaction has read to the result that the log had for it. The view is that of this result. */
+    /** Adds a transaction's reads to its result from the log. The view must be at that result's revision. */
     TxnResult complete(Txn asked, TxnResult logged) {
         written = hasWritten(logged) ? new ArrayList<>() : null;
         return merge(asked, logged);

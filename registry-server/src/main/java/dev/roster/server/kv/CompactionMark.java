@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revision before which a client has had the history of a tree cut. The history itself is shared by all features, and stays until
+ * The revision to which a client has compacted a tree. The history itself is shared by all features and is kept until
  * the store's own limits drop it.
  *
- * @param revision the oldest that may be read; -1 if the tree was never compacted
- * @param unchanged holds for as long as this is the mark
+ * @param revision the oldest readable revision; -1 if the tree was never compacted
+ * @param unchanged a guard that the mark is unchanged
  */
 record CompactionMark(long revision, Compare unchanged) {
 
@@ -42,8 +42,8 @@ record CompactionMark(long revision, Compare unchanged) {
     /**
      * Returns the view in which a tree is read.
      *
-     * @param at null for the present
-     * @throws RevisionAheadException if it is after the present
+     * @param at null for the current revision
+     * @throws RevisionAheadException if it is in the future
      * @throws RevisionCompactedException if it is before the mark, or no longer kept
      */
     static ReadView viewAt(Store store, ReadView present, Tree tree, @Nullable Revision at) {
@@ -57,14 +57,14 @@ record CompactionMark(long revision, Compare unchanged) {
         return store.viewAt(at);
     }
 
-    /** Refuses a revision before the mark. */
+    /** Rejects a revision before the mark. */
     void check(long wanted) {
         if (wanted < revision) {
             throw new RevisionCompactedException(new Revision(revision));
         }
     }
 
-    /** Returns what moves the mark on, unless somebody else has moved it by then. */
+    /** Returns a compare-and-set transaction that advances the mark. */
     Txn moveTo(Revision later) {
         check(later.value() - 1);
         return Txn.when(List.of(unchanged),

@@ -23,27 +23,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the members write in turns when they get in each other's way. The leader learns first of each commit, so under load it would
- * win every race. A member that loses one therefore enters a line, and all let the first in
- * line go ahead. This is for fairness alone: compares keep the tree correct whoever writes.
+ * Makes members take turns when their writes conflict. The leader learns of each commit first, so under load it would
+ * win every race. A member that loses a race therefore joins a queue, and all members let its head go first. This only
+ * provides fairness; compares keep the tree correct.
  */
 public final class FairWriteLock {
 
-    /** For how long the line may stand still before the first is taken for dead. One that is not enters again. */
+    /** How long the queue may stall before its head is presumed dead. A live one joins again. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final Store store;
     private final KeyRange line;
     private final Key own;
 
-    /** @param line a prefix, below which each member that waits has a key */
+    /** Creates the lock. */
     public FairWriteLock(Store store, KeyRange line, long writer) {
         this.store = store;
         this.line = line;
         this.own = line.from().concat(Key.of(Long.toHexString(writer)));
     }
 
-    /** Waits until nobody is ahead of this member, and returns the view that shows it. */
+    /** Waits until no member is ahead of this one, and returns the view that shows it. */
     public ReadView awaitTurn() {
         while (true) {
             ReadView view = store.view();
@@ -60,7 +60,10 @@ public final class FairWriteLock {
         }
     }
 
-    /** Waits for those who are in the line now, without entering it, so that the line ends with the conflicts. Returns the view then. */
+    /**
+     * Waits for the members now in the queue without joining it, so that it drains once conflicts end. Returns the view
+     * afterwards.
+     */
     public ReadView giveWay() {
         ReadView view = store.view();
         if (view.find(own).isPresent()) {
@@ -74,13 +77,13 @@ public final class FairWriteLock {
         return store.view();
     }
 
-    /** Puts this member in the line; one that is in it keeps its place. */
+    /** Joins the queue; a member already in it keeps its place. */
     public void enter() {
-        // The deletion finds nothing. It makes a full store take the transaction, so that room can still be made.
+        // The no-op delete makes a full store accept the transaction, so that space can still be freed.
         Outcome.await(store.commit(Txn.of(new DeleteKeys(line.from()), new PutKey(own, Value.EMPTY))));
     }
 
-    /** Returns how this member leaves the line, if it is in it. */
+    /** Returns the operation that leaves the queue, if this member is in it. */
     public Optional<Operation> leave(ReadView view) {
         return view.find(own).map(_ -> new DeleteKeys(own).withoutPrevious());
     }

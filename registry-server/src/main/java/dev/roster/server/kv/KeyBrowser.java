@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the keys of any tree as this member's replica has them. Lists leave out what the caller may not read. They may wait for their
- * turn, so this is not for event loops.
+ * Reads the keys of any tree from the local replica. Lists omit what the caller may not read. They may block on the
+ * scan executor, so do not call this on an event loop.
  */
 public final class KeyBrowser {
 
@@ -31,25 +31,24 @@ public final class KeyBrowser {
     private final Scans scans;
 
     /**
-     * What became of a key.
+     * The history of a key.
      *
      * @param changes the newest first, with one event each
      * @param more whether older ones are kept
-     * @param oldest the oldest revision that can be read; the last change may be the one that the key showed then
+     * @param oldest the oldest readable revision; the last change may just be the key's state at that revision
      */
     public record History(List<Change> changes, boolean more, Revision oldest) {}
 
     /** How many keys a caller sees in a tree, the bytes of these keys and their values, and how many of them have a lease. */
     public record TreeSize(Tree.Kind kind, long keys, long bytes, long leased) {}
 
-    /** Makes it. */
     public KeyBrowser(Store store, KeyQuota quota, Scans scans) {
         this.store = store;
         this.quota = quota;
         this.scans = scans;
     }
 
-    /** Returns a key as it is, or as it was at a revision. */
+    /** Returns a key, now or at a revision. */
     public Optional<KeyValue> find(Caller caller, Tree tree, Key key, @Nullable Revision at) {
         tree.require(caller, Tree.READ, KeyRange.of(key));
         return CompactionMark.viewAt(store, store.view(), tree, at).find(tree.stored(key)).map(tree::relative);
@@ -60,7 +59,7 @@ public final class KeyBrowser {
         return list(caller, tree, listing, _ -> true);
     }
 
-    /** Returns a page as if there were no other keys than those that a filter lets through. */
+    /** Returns a page of only the keys that match a filter. */
     public KeyPage list(Caller caller, Tree tree, KeyListing listing, Predicate<KeyValue> filter) {
         tree.requireSomewhere(caller, Tree.READ);
         ReadView view = CompactionMark.viewAt(store, store.view(), tree, listing.at());
@@ -114,7 +113,7 @@ public final class KeyBrowser {
                 : sizeOf(caller, tree, KeyRange.ALL, store.view());
     }
 
-    /** Counts the keys of a prefix, or all if it is null, as they are or as they were at a revision. */
+    /** Counts the keys with a prefix (all if null), now or at a revision. */
     public long count(Caller caller, Tree tree, @Nullable Key prefix, @Nullable Revision at) {
         tree.requireSomewhere(caller, Tree.READ);
         ReadView view = CompactionMark.viewAt(store, store.view(), tree, at);
@@ -131,7 +130,7 @@ public final class KeyBrowser {
         }));
     }
 
-    /** Returns the time to live that the lease of a key was granted with; empty if it has none (any more). */
+    /** Returns the time to live that the lease of a key was granted with; empty if it has none. */
     public Optional<Duration> ttlOf(KeyValue key) {
         return store.findLease(key.lease()).map(Lease::ttl);
     }

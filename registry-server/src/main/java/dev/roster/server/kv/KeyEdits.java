@@ -33,14 +33,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes single keys as people and scripts do: on conditions, with a time to live, or under the next number.
+ * Single-key writes for users and scripts: conditional, with a TTL, or with a sequence number.
  *
- * <p>A time to live is a lease of that key alone. It has no {@link LeaseMarker}, so nobody can attach other keys to it, and it can be given
- * back when the key is written again.
+ * <p>A TTL is a lease for that key alone. It has no {@link LeaseMarker}, so no other key can be attached to it, and it
+ * can be revoked when the key is overwritten.
  */
 public final class KeyEdits {
 
-    /** How often a number is tried that another member may take first. */
+    /** Attempts to get a sequence number, which another member may take first. */
     private static final int MAX_ATTEMPTS = 16;
     private static final int SEQUENCE_VERSION = 1;
 
@@ -51,20 +51,19 @@ public final class KeyEdits {
     /** The last number that this member has proposed, in any tree. Guarded by this. */
     private long proposed;
 
-    /** A key as it was written, and as it was before; null if it is new. */
+    /** The new and the previous state of a key; previous is null for a new key. */
     public record Written(KeyValue current, @Nullable KeyValue previous) {}
 
-    /** A key as it was before it was deleted, null if there was none; and the revision of the store afterwards. */
+    /** The deleted key, null if there was none, and the store revision afterwards. */
     public record Deleted(@Nullable KeyValue previous, Revision revision) {}
 
-    /** Makes it. */
     public KeyEdits(Store store, Keys keys, KeyLeases leases) {
         this.store = store;
         this.keys = keys;
         this.leases = leases;
     }
 
-    /** Waits for a future of this package, for edges whose threads may wait. Throws what it has failed with. */
+    /** Blocks on a future of this package and throws its cause on failure; for edges whose threads may block. */
     public static <T> T await(CompletableFuture<T> future) {
         return Outcome.await(future);
     }
@@ -72,7 +71,7 @@ public final class KeyEdits {
     /**
      * Writes a key. Fails with {@link ConditionFailedException} unless all conditions hold.
      *
-     * @param ttl after which it is deleted; null to keep it, whatever it had before
+     * @param ttl the time after which it is deleted; null for none, which also removes an earlier TTL
      */
     public CompletableFuture<Written> put(Caller caller, Tree tree, Key key, Value value, @Nullable Duration ttl,
             List<Compare> conditions) {
@@ -130,7 +129,7 @@ public final class KeyEdits {
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    /** Returns what a change has replaced, and gives its time to live back unless the key has kept it. */
+    /** Returns the replaced key, and revokes its TTL lease unless the key kept it. */
     private @Nullable KeyValue replaced(Tree tree, Key key, TxnResult result) {
         KeyValue previous = found(result.results().getFirst());
         if (!result.succeeded()) {
@@ -146,7 +145,8 @@ public final class KeyEdits {
     }
 
     /**
-     * Creates a key of a prefix and 20 digits. It sorts after all that were created so before, deleted ones too; numbers are skipped.
+     * Creates a sequential key: a prefix and 20 digits. It sorts after all earlier ones, even deleted ones; numbers may
+     * be skipped.
      *
      * @param prefix null for none
      * @param ttl as in {@link #put}
@@ -158,8 +158,8 @@ public final class KeyEdits {
     }
 
     /**
-     * The tree notes the last number, and takes only a greater one. Numbers are proposed in their order, under the lock, so callers of one
-     * member do not get in each other's way. Who has lost to another member leaps further each time.
+     * The tree stores the last number and accepts only a greater one. Numbers are proposed in order under the lock, so
+     * callers on one member do not conflict. After losing to another member, each retry doubles the step.
      */
     private synchronized CompletableFuture<Written> append(Caller caller, Tree tree, @Nullable Key prefix, Value value,
             LeaseId lease, int attempt) {

@@ -29,12 +29,13 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elections and locks as clients of etcd make them of keys, so that those who run the recipe themselves stand in the same line. A candidate
- * puts the key {@code <prefix><lease in hex>} with its lease. The oldest key below the prefix leads, or holds the lock.
+ * Elections and locks with etcd's key recipe, so that clients running the recipe themselves share the same queue. A
+ * candidate puts the key {@code <prefix><lease in hex>} with its lease. The oldest key below the prefix is the leader
+ * or lock holder.
  */
 public final class KeyElections {
 
-    /** Of the lease of a candidate that names none, as in etcd. Nobody keeps it alive. */
+    /** The TTL for a candidate that brings no lease, as in etcd. Nothing renews it. */
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
 
     private final Store store;
@@ -46,7 +47,7 @@ public final class KeyElections {
     /** The key of a candidate, and a revision at which it was the oldest. */
     public record Won(KeyValue key, Revision revision) {}
 
-    /** @param executor has candidates look whether it is their turn */
+    /** Creates the service. */
     public KeyElections(Store store, Keys keys, KeyLeases leases, KeyWatches watches, Executor executor) {
         this.store = store;
         this.keys = keys;
@@ -56,12 +57,12 @@ public final class KeyElections {
     }
 
     /**
-     * Stands in line. A lease that stands there already keeps its place.
+     * Joins the queue. A lease that is already queued keeps its place.
      *
      * @param lease {@link LeaseId#NONE} for a new one of a minute
      * @param value what to proclaim; null for a lock
-     * @return completed when it is the candidate's turn; fails with {@link LeaseNotFoundException} if its key goes first. Cancelling it
-     *     takes the candidate out of the line
+     * @return completes when the candidate wins; fails with {@link LeaseNotFoundException} if its key is deleted first.
+     *     Cancelling it leaves the queue
      */
     public CompletableFuture<Won> campaign(Caller caller, Tree tree, Key prefix, LeaseId lease, @Nullable Value value) {
         tree.require(caller, Tree.WRITE, KeyRange.prefix(KeyLimits.checked(prefix)));
@@ -90,7 +91,7 @@ public final class KeyElections {
                 : List.of(new Txn(List.of(Compare.valueIs(key, value)), List.of(), List.of(put)), read);
         TreeTxn txn = new TreeTxn(caller, tree, new Txn(List.of(Compare.exists(key)), repeat, List.of(put, read)),
                 LeaseId.NONE);
-        // A repeated call leaves the key as it is, so it makes itself known by writing the marker of its lease again.
+        // A retried call leaves the key unchanged, so it signals itself by rewriting its lease's marker.
         txn.alsoWrite(Compare.exists(LeaseMarker.key(tree, lease)), LeaseMarker.put(tree, lease));
         return keys.write(txn);
     }
@@ -131,7 +132,7 @@ public final class KeyElections {
         return KeyQuery.of(line).ascending(KeyQuery.Field.CREATED).limit(1);
     }
 
-    /** Follows who leads and what it proclaims; {@code ready} is as in {@link KeyWatches#open}. */
+    /** Watches the leader and its value; {@code ready} is as in {@link KeyWatches#open}. */
     public LeaderWatch observe(Caller caller, Tree tree, Key prefix, Runnable ready) {
         KeyRange line = KeyRange.prefix(prefix);
         tree.require(caller, Tree.READ, line);
@@ -140,7 +141,9 @@ public final class KeyElections {
                 revision -> store.viewAt(revision).query(query).keys().stream().findFirst().map(tree::relative));
     }
 
-    /** One who waits. It watches its own key and the one before it, so that a key that goes wakes one candidate, not all. */
+    /**
+     * A waiting candidate. It watches its own key and its predecessor's, so a deletion wakes one candidate, not all.
+     */
     private final class Candidate {
 
         private final Caller caller;
@@ -172,8 +175,9 @@ public final class KeyElections {
         }
 
         /**
-         * Clients repeat a call whose connection has broken, perhaps at another member, and all calls of a lease share the key. None may
-         * delete what another has won: so once a call was repeated, the key goes only while an older one is ahead of it.
+         * Clients retry after a broken connection, possibly on another member, and all calls of a lease share the key.
+         * One call must not delete what another has won, so after a retry the key is deleted only while an older one is
+         * ahead of it.
          */
         private TreeTxn leaving() {
             long created = own.created().value();
@@ -197,7 +201,7 @@ public final class KeyElections {
                     findPlace(store.view());
                 }
             } catch (RuntimeException e) {
-                // The edge of a task: whatever went wrong, the candidate must not wait for ever.
+                // Top of the task: on any failure, the candidate must not wait forever.
                 won.completeExceptionally(e);
             }
             if (won.isDone()) {

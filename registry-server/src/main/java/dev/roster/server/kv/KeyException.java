@@ -6,7 +6,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Revision;
 import org.jspecify.annotations.Nullable;
 
-/** Why something was not done with keys, beside the reasons that the store has. Carries facts, knows no protocol. */
+/** Key-value failures other than those of the store. Protocol-independent. */
 public abstract sealed class KeyException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -20,18 +20,16 @@ public abstract sealed class KeyException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        /** Makes the exception. */
         public DuplicateKeyException() {
             super("the transaction puts a key that another of its operations puts or deletes: write each key once");
         }
     }
 
-    /** An answer would hold too much. Nothing was changed. */
+    /** The response would be too large. Nothing was changed. */
     public static final class AnswerTooLargeException extends KeyException {
 
         private static final long serialVersionUID = 1L;
 
-        /** Makes the exception. */
         public AnswerTooLargeException(int mostKeys, int mostBytes) {
             super("the answer would have more than " + mostKeys + " keys or " + mostBytes
                     + " bytes: ask for a smaller range, or read it in pages");
@@ -46,7 +44,6 @@ public abstract sealed class KeyException extends RuntimeException {
         private final String quota;
         private final long limit;
 
-        /** Makes the exception. */
         public QuotaExceededException(NamespaceName namespace, String quota, long limit) {
             super("namespace " + namespace + " would exceed its quota " + quota + " of " + limit
                     + ": delete keys, or have an admin raise the quota");
@@ -54,18 +51,17 @@ public abstract sealed class KeyException extends RuntimeException {
             this.limit = limit;
         }
 
-        /** Returns which it is, {@code keys} or {@code keyBytes}. */
+        /** Returns the name of the quota, {@code keys} or {@code keyBytes}. */
         public String quota() {
             return quota;
         }
 
-        /** Returns what the quota allows. */
         public long limit() {
             return limit;
         }
     }
 
-    /** A key is not as a write expects it to be. */
+    /** A condition of a write does not hold. */
     public static final class ConditionFailedException extends KeyException {
 
         private static final long serialVersionUID = 1L;
@@ -73,7 +69,6 @@ public abstract sealed class KeyException extends RuntimeException {
         private final transient @Nullable KeyValue current;
         private final transient Revision revision;
 
-        /** Makes the exception. */
         public ConditionFailedException(Key key, @Nullable KeyValue current, Revision revision) {
             super("key " + key + " is not as expected: "
                     + (current == null
@@ -83,34 +78,32 @@ public abstract sealed class KeyException extends RuntimeException {
             this.revision = revision;
         }
 
-        /** Returns the key as it is, null if it does not exist. */
+        /** Returns the current key, null if it does not exist. */
         public @Nullable KeyValue current() {
             return current;
         }
 
-        /** Returns the revision at which it is so. */
+        /** Returns the revision at which the condition failed. */
         public Revision revision() {
             return revision;
         }
     }
 
-    /** The key by which somebody has campaigned is gone, or is another one by now. */
+    /** The candidate's key was deleted or recreated. */
     public static final class NotLeaderException extends KeyException {
 
         private static final long serialVersionUID = 1L;
 
-        /** Makes the exception. */
         public NotLeaderException(Key key) {
             super("the campaign by key " + key + " has ended: campaign again");
         }
     }
 
-    /** This member, or the caller at it, has as many watches as it may. */
+    /** The member's or the caller's limit of watches is reached. */
     public static final class TooManyWatchesException extends KeyException {
 
         private static final long serialVersionUID = 1L;
 
-        /** Makes the exception. */
         public TooManyWatchesException(int most) {
             this("this member", most);
         }

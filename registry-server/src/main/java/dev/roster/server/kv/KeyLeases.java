@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The leases of trees. They are those of the store, under the same ids; a {@link LeaseMarker} says whose one is. */
+/** The leases of trees. They are store leases with the same ids; a {@link LeaseMarker} ties each to its tree. */
 public final class KeyLeases {
 
     private final Store store;
@@ -36,10 +36,10 @@ public final class KeyLeases {
     private final Scans scans;
     private final LongSupplier random;
 
-    /** A lease that was granted, and the revision of the store then. */
+    /** A granted lease and the store revision at that time. */
     public record Granted(LeaseId id, Duration ttl, Revision revision) {}
 
-    /** @param random gives ids */
+    /** Creates the service. */
     public KeyLeases(Store store, KeyQuota quota, Scans scans, LongSupplier random) {
         this.store = store;
         this.quota = quota;
@@ -48,7 +48,7 @@ public final class KeyLeases {
     }
 
     /**
-     * Grants a lease. Fails with {@link LeaseExistsException} if anybody uses the id.
+     * Grants a lease. Fails with {@link LeaseExistsException} if the id is in use.
      *
      * @param id {@link LeaseId#NONE} to have one chosen
      * @param ttl {@link GrantLease#MIN_TTL} to {@link GrantLease#LONGEST_TTL}
@@ -56,12 +56,12 @@ public final class KeyLeases {
     public CompletableFuture<Granted> grant(Caller caller, Tree tree, LeaseId id, Duration ttl) {
         tree.requireSomewhere(caller, Tree.WRITE);
         quota.admit(tree.namespace(), 1, 0);
-        // Not proposed together: if the id were in use, the marker would give the lease of another to this tree.
+        // Separate proposals: if the id were in use, the marker would claim another owner's lease for this tree.
         return withLease(id, ttl, granted -> store.commit(Txn.of(LeaseMarker.put(tree, granted)))
                 .thenApply(marked -> new Granted(granted, ttl, marked.revision())));
     }
 
-    /** Grants a lease without a marker, and attaches something to it. If that is refused, the lease is given back. */
+    /** Grants a lease without a marker and attaches something to it. If that is rejected, the lease is revoked. */
     public <T> CompletableFuture<T> withLease(LeaseId id, Duration ttl,
             Function<LeaseId, CompletableFuture<T>> attach) {
         if (ttl.compareTo(GrantLease.MIN_TTL) < 0 || ttl.compareTo(GrantLease.LONGEST_TTL) > 0) {
@@ -80,18 +80,19 @@ public final class KeyLeases {
         }));
     }
 
-    /** A lease that has ended is not touched again, since its id may be that of another by now. */
+    /** An expired lease is left alone, since its id may have been reused. */
     private static boolean leavesUnused(Throwable failure) {
         return !(failure instanceof OutcomeUnknownException || failure instanceof LeaseNotFoundException);
     }
 
-    /** Ends a lease that nobody needs any more. Nobody waits for that: if it fails, the lease ends when its time is over. */
+    /** Revokes an unused lease in the background. If that fails, the lease expires by itself. */
     public void discard(LeaseId id) {
         var _ = AuditContext.outside(() -> store.revoke(new RevokeLeases(List.of(id))));
     }
 
     /**
-     * Ends a lease and deletes its keys, all of which the caller must be allowed to write. Fails with {@link LeaseNotFoundException}.
+     * Revokes a lease and deletes its keys, all of which the caller must be allowed to write. Fails with
+     * {@link LeaseNotFoundException}.
      *
      * @return the revision of the store afterwards
      */
@@ -111,12 +112,12 @@ public final class KeyLeases {
         });
     }
 
-    /** Tells whether a lease is one of a tree, or the time to live of one of its keys. */
+    /** Returns whether a lease belongs to a tree, or is the TTL of one of its keys. */
     private boolean belongs(ReadView view, Tree tree, LeaseId id) {
         return LeaseMarker.exists(view, tree, id) || store.keysOf(id).stream().anyMatch(tree::contains);
     }
 
-    /** Refuses a caller that may not write all keys of a lease: with a key of a stranger, its holder could no longer revoke it. */
+    /** Requires write access to all keys of a lease, since a foreign key would stop its holder from revoking it. */
     void checkAttaching(Caller caller, Tree tree, LeaseId id) {
         List<Key> keys = keysToCheck(caller, tree, id);
         requireOn(caller, tree, Tree.WRITE, keys);
@@ -129,7 +130,7 @@ public final class KeyLeases {
                 : within(tree, store.keysOf(id));
     }
 
-    /** The refusal names no key, since the caller may not even be allowed to see it. */
+    /** The error names no key, since the caller may not be allowed to see it. */
     private static void requireOn(Caller caller, Tree tree, Role needed, List<Key> keys) {
         if (!keys.stream().allMatch(key -> tree.allows(caller, needed, KeyRange.of(key)))) {
             tree.require(caller, needed, KeyRange.ALL);
@@ -140,7 +141,7 @@ public final class KeyLeases {
         return stored.stream().filter(tree::contains).map(tree::relative).toList();
     }
 
-    /** Gives a lease its full time to live again, and returns that time; empty if the tree has no such lease (any more). */
+    /** Renews a lease and returns its TTL; empty if the tree has no such lease. */
     public CompletableFuture<Optional<Duration>> keepAlive(Caller caller, Tree tree, LeaseId id) {
         tree.requireSomewhere(caller, Tree.WRITE);
         if (belongs(store.view(), tree, id)) {
@@ -159,7 +160,7 @@ public final class KeyLeases {
     }
 
     /**
-     * Tells how long a lease of a tree, or that of one of its keys, has to live; empty if there is none.
+     * Returns the remaining time of a lease of the tree or of one of its keys; empty if there is none.
      *
      * @param withKeys whether to name its keys, all of which the caller must then be allowed to read
      */
@@ -176,7 +177,7 @@ public final class KeyLeases {
                 }));
     }
 
-    /** Returns the leases of a tree, in no order that means anything. */
+    /** Returns the leases of a tree, in no particular order. */
     public CompletableFuture<List<LeaseId>> list(Caller caller, Tree tree) {
         tree.requireSomewhere(caller, Tree.READ);
         KeyRange markers = LeaseMarker.all(tree);

@@ -8,19 +8,20 @@ import dev.roster.server.store.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which page of keys is wanted.
+ * A request for a page of keys.
  *
- * @param prefix with which the keys begin; null for all
- * @param directories whether keys with a {@code /} after the prefix are gathered in one entry, up to and with that {@code /}
- * @param order in any other than that of keys, directories come first; entries that are equal by it are in key order
- * @param limit most entries, 1 to {@value #MAX_LIMIT}
+ * @param prefix the key prefix; null for all
+ * @param directories whether keys with a {@code /} after the prefix are grouped into one entry, up to and including
+ *     that {@code /}
+ * @param order the sort order; unless by key, directories come first and ties are in key order
+ * @param limit page size, 1 to {@value #MAX_LIMIT}
  * @param after the name of the last entry of the page before; null for the first page
- * @param at the revision to look at, which is that of the page before; null for the present one
+ * @param at the revision of the previous page; null for the current one
  */
 public record KeyListing(@Nullable Key prefix, boolean directories, KeyQuery.Order order, int limit,
         @Nullable Key after, @Nullable Revision at) {
 
-    /** Most entries of a page. */
+    /** Maximum number of entries of a page. */
     public static final int MAX_LIMIT = 10_000;
 
     public KeyListing {

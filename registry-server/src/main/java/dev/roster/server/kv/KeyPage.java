@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link KeyListing} has found.
+ * The result of a {@link KeyListing}.
  *
  * @param entries fewer than the limit where values are large
  * @param more whether another page follows
- * @param revision the one that it shows
+ * @param revision the revision of this view
  */
 public record KeyPage(List<Entry> entries, boolean more, Revision revision) {
 

@@ -25,17 +25,18 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongSupplier;
 
 /**
- * Counts what trees hold, and refuses writes beyond the quota of their namespace. A tree is counted once; from then on its count follows
- * the history whenever somebody asks. Writes that are under way are not counted yet, so together they may exceed a quota.
+ * Counts the contents of trees and enforces namespace quotas. A tree is scanned once; afterwards its count is updated
+ * from the history on demand. Writes in flight are not counted, so together they may exceed a quota.
  *
- * <p>Whatever the quotas are, keys do not get the last quarter of the store: instances, configuration and signing in need it.
+ * <p>Regardless of quotas, keys cannot use the last quarter of the store, which instances, configuration and logins
+ * need.
  */
 public final class KeyQuota {
 
-    /** Most counts that are kept, since callers can name any namespace. Beyond it, all begin anew. */
+    /** Maximum number of cached counts, since callers can name any namespace. Beyond it, the cache is cleared. */
     private static final int MAX_TALLIES = 10_000;
 
-    /** Somebody has to make room first. */
+    /** Long, because space has to be freed first. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
     private final Store store;
@@ -52,10 +53,10 @@ public final class KeyQuota {
     public record Usage(long keys, long bytes) {}
 
     /**
-     * Makes it.
+     * Creates the quota check.
      *
-     * @param stateBytes what the whole store takes now
-     * @param stateLimit what it may take
+     * @param stateBytes the current size of the whole store
+     * @param stateLimit its maximum size
      */
     public KeyQuota(Store store, LongSupplier stateBytes, long stateLimit) {
         this.store = store;
@@ -63,12 +64,12 @@ public final class KeyQuota {
         this.ceiling = stateLimit - stateLimit / 4;
     }
 
-    /** Tells whether the store has no more room for keys. */
+    /** Returns whether the store has no more room for keys. */
     public boolean isFull() {
         return stateBytes.getAsLong() >= ceiling;
     }
 
-    /** Returns what all trees of a namespace hold together, to whoever may see its quota. */
+    /** Returns the usage of all trees of a namespace, after an access check. */
     public Usage usage(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, null);
         return usage(namespace);
@@ -86,7 +87,7 @@ public final class KeyQuota {
         return new Usage(keys, bytes);
     }
 
-    /** Returns what a tree holds. The first time, that passes all its keys. */
+    /** Returns the size of a tree. The first call scans all its keys. */
     public KeyBrowser.TreeSize sizeOf(Tree tree) {
         return tally(tree).size();
     }
@@ -101,7 +102,7 @@ public final class KeyQuota {
     }
 
     /**
-     * Refuses a write that adds more than a namespace has room for. One that adds nothing is always taken.
+     * Rejects a write that would exceed the namespace's quota. A write that adds nothing is always accepted.
      *
      * @throws QuotaExceededException if the quota has no room
      * @throws StateFullException if the store has none for keys
@@ -123,7 +124,9 @@ public final class KeyQuota {
         }
     }
 
-    /** Judges a transaction by the puts that would run at a revision. What it deletes makes room for the next one. */
+    /**
+     * Checks the puts that a transaction would run at a revision. Its deletes free space only for later transactions.
+     */
     void admit(TreeTxn txn, ReadView view) {
         Tree tree = txn.tree();
         if (!isFull() && !NamespaceQuota.of(view, tree.namespace()).limitsKeys()) {

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows keys of a tree. Its owner polls when it can send, on its own thread. Until then the changes stay in the history, which all
- * watches share: a client that does not read costs no memory, and a change for a thousand watches starts no task for each.
+ * A watch on keys of a tree. Its owner polls on its own thread when it can send. Until then, changes stay in the shared
+ * history, so a slow client costs no memory and a change does not start a task per watch.
  *
- * <p>For one thread at a time; any may close it.
+ * <p>Not thread-safe, except that any thread may close it.
  */
 public final class KeyWatch implements AutoCloseable {
 
-    /** What an event takes in a message beside keys and values, about. */
+    /** Approximate size of an event in a message, without keys and values. */
     private static final int EVENT_BYTES = 64;
 
     private final Tree tree;
@@ -34,15 +34,15 @@ public final class KeyWatch implements AutoCloseable {
     public record Change(Revision revision, List<KeyEvent> events) {}
 
     /**
-     * What a poll has found.
+     * The result of a poll.
      *
      * @param changes the oldest first; there may be none
-     * @param revision up to which everything has been told: the present one, unless there is more
-     * @param more whether to poll again without being asked to
+     * @param revision all changes up to here have been returned; the current revision unless there is more
+     * @param more whether to poll again without waiting for a notification
      */
     public record Batch(List<Change> changes, Revision revision, boolean more) {}
 
-    /** The revision at which a watch was opened, the first that it wants, and that of the {@link CompactionMark} then. */
+    /** The revision at opening, the first wanted revision, and the {@link CompactionMark} at opening. */
     record Start(Revision opened, long first, long compacted) {}
 
     KeyWatch(Tree tree, ChangeCursor cursor, Start start, KeyWatches.Permission permission, Runnable release) {
@@ -61,15 +61,17 @@ public final class KeyWatch implements AutoCloseable {
     /**
      * Returns the next changes; none once it is closed. A watch that throws is closed.
      *
-     * @param maxBytes of keys and values, previous ones included. The revision that reaches it is the last, and is whole
-     * @throws RevisionCompactedException if changes are no longer kept; it names the first revision that a watch may start at
+     * @param maxBytes limit on keys and values, including previous ones. The revision that reaches it is returned
+     *     whole, as the last
+     * @throws RevisionCompactedException if changes are no longer kept; it names the first revision that a watch may
+     *     start at
      * @throws AccessException if the caller may no longer read the keys
      */
     public Batch poll(int maxBytes) {
         return poll(maxBytes, Long.MAX_VALUE);
     }
 
-    /** Polls without telling any change after a revision, so that several watches can be brought to the same one. */
+    /** Polls only up to a revision, so that several watches can be brought to the same one. */
     public Batch poll(int maxBytes, long upTo) {
         if (closed.get()) {
             return new Batch(List.of(), cursor.position(), false);
@@ -93,7 +95,7 @@ public final class KeyWatch implements AutoCloseable {
                 return more;
             }
         } catch (RevisionCompactedException e) {
-            // The store keeps the state at its oldest revision, but not what that one has changed.
+            // The store keeps the state at its oldest revision, but not that revision's changes.
             least = Math.max(least, e.oldest().value() + 1);
         }
         throw new RevisionCompactedException(new Revision(least));

@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Opens watches of trees, as many as a member may have. */
+/** Opens watches on trees and limits their number. */
 public final class KeyWatches {
 
     private final Store store;
@@ -32,7 +32,7 @@ public final class KeyWatches {
     private final Map<String, Integer> byCaller = new ConcurrentHashMap<>();
     private final AtomicInteger candidates = new AtomicInteger();
 
-    /** @param most watches that may be open at a time */
+    /** Creates the service. */
     public KeyWatches(Store store, Reauthorization reauthorization, InstantSource clock, int most,
             MeterRegistry meters) {
         this.store = store;
@@ -45,12 +45,12 @@ public final class KeyWatches {
     }
 
     /**
-     * Opens a watch, which its owner then polls for the first time.
+     * Opens a watch; its owner must then poll it once.
      *
      * @param start the first revision that is wanted, which may be in the future; 0 for the next one
-     * @param ready called when there may be something to poll, once at most after each poll. All watches wait for it, so it does no more
-     *     than hand the polling to a thread
-     * @throws TooManyWatchesException if this member or the caller has as many as it may
+     * @param ready called when there may be changes, at most once after each poll. It blocks all watches, so it must
+     *     only hand off to another thread
+     * @throws TooManyWatchesException if the member's or the caller's limit is reached
      */
     public KeyWatch open(Caller caller, Tree tree, KeyRange range, long start, Runnable ready) {
         if (start < 0) {
@@ -80,8 +80,8 @@ public final class KeyWatches {
     }
 
     /**
-     * Opens a watch from the revision of a view. It takes no place, or a client that leaks watches would make everybody's locks fail;
-     * edges bound the calls that wait.
+     * Opens a watch from a view's revision. It is exempt from the limit, or one client leaking watches would break all
+     * locks; the edges bound the waiting calls.
      */
     KeyWatch openForCandidate(Caller caller, Tree tree, List<KeyRange> ranges, ReadView view, Runnable ready) {
         return open(caller, tree, ranges, view, 0, ready, () -> {
@@ -90,7 +90,7 @@ public final class KeyWatches {
         });
     }
 
-    /** @param admission counts the watch, and returns what takes that back */
+    /** @param admission counts the watch and returns the action that releases it */
     private KeyWatch open(Caller caller, Tree tree, List<KeyRange> ranges, ReadView view, long start, Runnable ready,
             Supplier<Runnable> admission) {
         List<KeyRange> followed = new ArrayList<>(reauthorization.ranges(caller));
@@ -103,7 +103,7 @@ public final class KeyWatches {
         return new KeyWatch(tree, cursor, from, new Permission(caller, tree, ranges), release);
     }
 
-    /** The right of a caller to go on watching. It is looked at again when something that it rests on changes, or runs out. */
+    /** A caller's permission to keep watching. It is re-checked when something it depends on changes or expires. */
     final class Permission {
 
         private static final Duration LONGEST_UNCHECKED = Duration.ofMinutes(1);

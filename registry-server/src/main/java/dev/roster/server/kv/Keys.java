@@ -31,10 +31,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads ranges of a tree, carries out transactions on it, and cuts its history. A caller needs its role on all of a range. */
+/** Range reads, transactions and compaction on a tree. The caller needs its role on the whole range. */
 public final class Keys {
 
-    /** Most characters of a key in the audit log. */
+    /** Maximum number of characters of a key in the audit log. */
     private static final int MAX_NOTED_LENGTH = 200;
 
     private final Store store;
@@ -43,9 +43,9 @@ public final class Keys {
     private final Scans scans;
 
     /**
-     * What a query has found.
+     * The result of a query.
      *
-     * @param revision the present one, also where an earlier one was read
+     * @param revision the current revision, even if an earlier one was read
      */
     public record Found(KeysFound keys, Revision revision) {}
 
@@ -53,12 +53,11 @@ public final class Keys {
      * A checksum of a tree, which is the same on all members for one revision.
      *
      * @param value CRC-32C of keys, values, revisions, versions and leases
-     * @param revision the present one, also where an earlier one was read
+     * @param revision the current revision, even if an earlier one was read
      * @param compacted the revision that the tree was compacted to, -1 if it never was
      */
     public record Hash(int value, Revision revision, long compacted) {}
 
-    /** Makes it. */
     public Keys(Store store, KeyLeases leases, KeyQuota quota, Scans scans) {
         this.store = store;
         this.leases = leases;
@@ -72,10 +71,10 @@ public final class Keys {
     }
 
     /**
-     * Answers a query.
+     * Runs a query.
      *
-     * @param at the revision to look at, null for the present one
-     * @param linearizable whether it must show all that was acknowledged to anybody, or may be what this member has
+     * @param at the revision to read, null for the current one
+     * @param linearizable whether it must include all acknowledged writes; otherwise the local replica is read
      */
     public CompletableFuture<Found> range(Caller caller, Tree tree, KeyQuery query, @Nullable Revision at,
             boolean linearizable) {
@@ -89,14 +88,14 @@ public final class Keys {
         return linearizable ? store.linearizableView() : CompletableFuture.completedFuture(store.view());
     }
 
-    /** Carries a transaction out. One without writes is a linearizable read. */
+    /** Runs a transaction. One without writes is a linearizable read. */
     public CompletableFuture<TxnResult> commit(Caller caller, Tree tree, Txn txn) {
         return commit(caller, tree, txn, true);
     }
 
     /**
-     * Carries a transaction out. The caller needs the rights for both branches. Every failure but {@link OutcomeUnknownException} means
-     * that nothing was changed.
+     * Runs a transaction. The caller needs the rights for both branches. Every failure but
+     * {@link OutcomeUnknownException} means that nothing was changed.
      *
      * @param linearizable as in {@link #range}, for a transaction without writes
      */
@@ -127,7 +126,7 @@ public final class Keys {
                 .thenCompose(Steps.carried(this::propose));
     }
 
-    /** Names keys and never values, which may be secret. The entry is made before it is known which branch runs. */
+    /** Audits keys but never values, which may be secret. The entry is built before the branch is known. */
     private static void note(Txn txn, String condition) {
         boolean forks = !txn.compares().isEmpty()
                 && txn.otherwise().stream().anyMatch(one -> !(one instanceof QueryKeys));
@@ -149,12 +148,12 @@ public final class Keys {
         return name.length() > MAX_NOTED_LENGTH ? name.substring(0, MAX_NOTED_LENGTH) + "…" : name;
     }
 
-    /** Refuses, before anything is written, what would be too much at a revision. */
+    /** Rejects a transaction that would exceed a limit at this revision, before anything is written. */
     private TreeTxn admit(TreeTxn txn, ReadView view) {
         txn.checkSpan(view);
         quota.admit(txn, view);
         if (txn.readsPast()) {
-            // Of two faults etcd names that of a write, not that of a revision.
+            // If both a write and a revision are invalid, etcd reports the write.
             txn.running(view).forEach(operation -> checkWritable(txn.tree(), operation, view));
         }
         if (txn.reads()) {
@@ -182,7 +181,7 @@ public final class Keys {
         return txn.reads() || !txn.leases().isEmpty() ? logged.thenCompose(result -> answer(txn, result)) : logged;
     }
 
-    /** The transaction is done by now, so no failure here may look like a refusal. */
+    /** The transaction is already committed, so no failure here may look like a rejection. */
     private CompletableFuture<TxnResult> answer(TreeTxn txn, TxnResult logged) {
         return CompletableFuture.completedFuture(logged.revision()).thenApply(store::viewAt)
                 .thenCompose(view -> scans.run(view, txn.ranges(),
@@ -197,7 +196,8 @@ public final class Keys {
     }
 
     /**
-     * Has reads and watches of a tree refused that begin before a revision. It takes an editor of all keys.
+     * Compacts a tree: reads and watches before the revision are rejected from now on. Requires the editor role on all
+     * keys.
      *
      * @param revision neither in the future, nor at or before that of an earlier compaction
      * @return the revision of the store afterwards
@@ -212,7 +212,7 @@ public final class Keys {
         if (revision.isAfter(view.revision())) {
             throw new RevisionAheadException(view.revision());
         }
-        // Whoever comes between moves the mark towards the revision, so the attempts come to an end.
+        // Every competing compaction advances the mark, so the retries terminate.
         return store.commit(CompactionMark.of(view, tree).moveTo(revision)).thenCompose(Steps.carried(
                 result -> result.succeeded()
                         ? CompletableFuture.completedFuture(result.revision())

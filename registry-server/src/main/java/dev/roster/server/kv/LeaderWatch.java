@@ -5,7 +5,7 @@ import dev.roster.server.store.Revision;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Follows an election: the present leader first, then each value and each leader after it. Used like a {@link KeyWatch}. */
+/** Watches an election: the current leader first, then each new value and leader. Used like a {@link KeyWatch}. */
 public final class LeaderWatch implements AutoCloseable {
 
     private final KeyWatch watch;
@@ -18,7 +18,7 @@ public final class LeaderWatch implements AutoCloseable {
         this.leaderAt = leaderAt;
     }
 
-    /** Returns the next that there is to tell. Its owner polls until nothing is left, and closes it if it throws. */
+    /** Returns the next leader or value. The owner polls until it is empty, and closes the watch if it throws. */
     public Optional<KeyValue> poll() {
         if (!begun) {
             begun = true;
@@ -28,7 +28,7 @@ public final class LeaderWatch implements AutoCloseable {
         }
         KeyWatch.Batch batch;
         do {
-            // One byte has room for one revision.
+            // A limit of one byte returns one revision at a time.
             batch = watch.poll(1);
             for (KeyWatch.Change change : batch.changes()) {
                 if (concernsLeader(change) && isLedAt(change.revision())) {

@@ -14,8 +14,8 @@ import dev.roster.server.store.ValueWriter;
 import java.util.List;
 
 /**
- * The key that says that a lease is one of a tree. It is attached to the lease, and so ends with it. Leases of instances, of sessions and
- * of other trees have none here, which keeps clients that choose ids away from them.
+ * The key that marks a lease as belonging to a tree. It is attached to the lease and expires with it. Leases of
+ * instances, sessions and other trees have no marker here, so clients that choose lease ids cannot touch them.
  */
 final class LeaseMarker {
 
@@ -41,8 +41,8 @@ final class LeaseMarker {
     }
 
     /**
-     * Returns an operation that does nothing if the marker exists. Otherwise it updates a key that is not there, for which the store
-     * refuses the whole transaction with {@link KeyNotFoundException}.
+     * Returns an operation that does nothing if the marker exists. Otherwise it updates the missing key, so that the
+     * store rejects the whole transaction with {@link KeyNotFoundException}.
      */
     static Txn guard(Tree tree, LeaseId id) {
         Key key = key(tree, id);

@@ -15,7 +15,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a page in one pass over the keys, holding one entry more than it needs. In key order the pass ends with the page. */
+/**
+ * Builds a page in one scan, keeping one entry more than the limit. In key order, the scan stops once the page is full.
+ */
 final class ListingRun {
 
     private final Tree tree;
@@ -49,7 +51,7 @@ final class ListingRun {
         return Comparator.comparing(Entry::key, Comparator.nullsFirst(order.comparator())).thenComparing(byName);
     }
 
-    /** A cursor must not name a key that the caller may not see: where the page begins would tell of its value. */
+    /** A cursor must not name a key hidden from the caller, since the page's start would leak its sort value. */
     private Entry entryOf(Key name) {
         if (listing.order().field() == KeyQuery.Field.KEY || listing.directoryOf(name) != null) {
             return new Entry(name, null, 0, Revision.ZERO);

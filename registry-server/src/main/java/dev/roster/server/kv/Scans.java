@@ -9,27 +9,27 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
- * Decides where ranges are read. Short ones are read by whoever asks, at once. That may be an event loop, which many connections wait
- * for, so long ones take turns on an executor.
+ * Chooses the thread for range scans. Short scans run at once on the calling thread. That may be an event loop shared
+ * by many connections, so long ones run on an executor.
  */
 public final class Scans {
 
-    /** Most keys that are passed on the thread that asks: about a millisecond. */
+    /** Maximum number of keys scanned on the calling thread: about a millisecond. */
     static final int SHORT_SPAN = 10_000;
 
     private final Executor executor;
 
-    /** @param executor has a bounded queue; whom it rejects is told that the member is busy */
+    /** Creates the dispatcher. */
     public Scans(Executor executor) {
         this.executor = executor;
     }
 
-    /** Does some work that passes ranges of the store. */
+    /** Runs work that scans these ranges. */
     public <T> CompletableFuture<T> run(ReadView view, List<KeyRange> ranges, Supplier<T> work) {
         return areShort(view, ranges) ? CompletableFuture.completedFuture(work.get()) : aside(work);
     }
 
-    /** Does some work that may take long however few the keys are. */
+    /** Runs work on the executor, however few keys it touches. */
     public <T> CompletableFuture<T> aside(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, executor);

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** What the steps of a change need that follow one another on different threads. */
+/** Support for asynchronous changes whose steps run on different threads. */
 public final class Steps {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private Steps() {}
 
-    /** Returns a step that runs on behalf of whom this thread changes the store, whichever thread runs it. */
+    /** Wraps a step so that it runs with this thread's audit context on any thread. */
     static <T, R> Function<T, R> carried(Function<T, R> step) {
         AuditContext.Act act = AuditContext.ofChange().orElse(null);
         return input -> act == null
@@ -21,12 +21,12 @@ public final class Steps {
                 : AuditContext.during(act, () -> step.apply(input));
     }
 
-    /** Returns why an earlier step has failed. */
+    /** Unwraps the failure of an earlier step. */
     static Throwable causeOf(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** Returns what tells a caller that nothing was done, and to come again. */
+    /** Returns an exception that means that nothing was done and the caller should retry. */
     public static StoreOverloadedException busy() {
         return new StoreOverloadedException(RETRY_AFTER);
     }

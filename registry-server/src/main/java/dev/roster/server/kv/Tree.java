@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that one kind of client has in one namespace. In the store, key {@code k} is {@code kv/<namespace>/<kind>/k}, with its value
- * as it is; what the tree notes for itself is below {@code kv/<namespace>/<kind>!}. Immutable.
+ * The key space of one kind of client in one namespace. Key {@code k} is stored as {@code kv/<namespace>/<kind>/k} with
+ * its value unchanged; the tree's internal keys are below {@code kv/<namespace>/<kind>!}. Immutable.
  */
 public final class Tree {
 
@@ -35,14 +35,12 @@ public final class Tree {
     private static final String ROOT = Lease.PUNCTUAL_PREFIX.utf8();
     private static final Key ZERO_BYTE = Key.of(new byte[1]);
 
-    /** Whose keys a tree holds. */
+    /** The kind of client that a tree serves. */
     public enum Kind {
-        /** Roster's own, which are those of etcd v3. */
+        /** Roster's own keys, shared with etcd v3. */
         KEYS("keys"),
-        /** Those of etcd v2. */
         ETCD_V2("etcd-v2"),
 
-        /** Those of Consul. */
         CONSUL("consul"),
         /** The data of ZooKeeper's znodes. */
         ZOOKEEPER("zookeeper");
@@ -53,12 +51,12 @@ public final class Tree {
             this.label = label;
         }
 
-        /** Returns the name as people write it, which is also part of stored keys. */
+        /** Returns the public name, which is also part of stored keys. */
         public String label() {
             return label;
         }
 
-        /** Returns the kind of a label; refuses others with {@link InvalidArgumentException}. */
+        /** Parses a label; rejects unknown ones with {@link InvalidArgumentException}. */
         public static Kind parse(String label) {
             return Stream.of(values()).filter(kind -> kind.label.equals(label)).findFirst()
                     .orElseThrow(() -> new InvalidArgumentException("tree", label,
@@ -121,42 +119,42 @@ public final class Tree {
         return kind;
     }
 
-    /** Tells whether a caller has a role on every key that a range of this tree can hold. */
+    /** Returns whether a caller has a role on every key that a range of this tree can hold. */
     public boolean allows(Caller caller, Role needed, KeyRange keys) {
         return caller.mayKeys(needed, namespace, keys);
     }
 
-    /** Refuses a caller whom {@link #allows} does not. */
+    /** Denies access unless {@link #allows} holds. */
     public void require(Caller caller, Role needed, KeyRange keys) {
         caller.requireKeys(needed, namespace, keys);
     }
 
-    /** Refuses a caller that has a role on no key at all. */
+    /** Denies access to a caller that has the role on no key at all. */
     public void requireSomewhere(Caller caller, Role needed) {
         caller.requireSomewhere(needed, namespace, AccessScope.Kind.KV);
     }
 
-    /** Refuses a revision before the one that the tree was compacted to, with {@link RevisionCompactedException}. */
+    /** Rejects a revision before the one that the tree was compacted to, with {@link RevisionCompactedException}. */
     public void checkKept(ReadView view, long revision) {
         CompactionMark.of(view, this).check(revision);
     }
 
-    /** Returns where the keys are in the store. */
+    /** Returns the tree's range in the store. */
     public KeyRange range() {
         return range;
     }
 
-    /** Returns the key in the store of something that the tree notes for itself. No client can name it. */
+    /** Returns the store key of an internal record of the tree. No client can address it. */
     public Key own(String name) {
         return Key.of(path + "!" + name);
     }
 
-    /** Returns a key as the store has it; refuses one that is too long with {@link InvalidArgumentException}. */
+    /** Converts a key to a store key; rejects one that is too long with {@link InvalidArgumentException}. */
     public Key stored(Key key) {
         return prefix.concat(KeyLimits.checked(key));
     }
 
-    /** Returns a range as the store has it. It never reaches beyond the tree. */
+    /** Converts a range to store keys. It never reaches beyond the tree. */
     public KeyRange stored(KeyRange keys) {
         Key to = keys.to();
         return new KeyRange(bound(keys.from()), to == null ? range.to() : bound(to));
@@ -168,7 +166,7 @@ public final class Tree {
                 key.size() > KeyLimits.MAX_KEY_BYTES ? key.slice(0, KeyLimits.MAX_KEY_BYTES).concat(ZERO_BYTE) : key);
     }
 
-    /** Returns conditions as the store has them. */
+    /** Converts compares to store keys. */
     public List<Compare> stored(List<Compare> compares) {
         return compares.isEmpty()
                 ? compares
@@ -178,22 +176,22 @@ public final class Tree {
                         .toList();
     }
 
-    /** Tells whether a key of the store is one of this tree. */
+    /** Returns whether a store key belongs to this tree. */
     public boolean contains(Key stored) {
         return stored.startsWith(prefix);
     }
 
-    /** Returns a key of the store, which is one of this tree, as clients know it. */
+    /** Converts a store key of this tree to the key that clients see. */
     public Key relative(Key stored) {
         return stored.slice(prefix.size(), stored.size());
     }
 
-    /** Returns a key of the store with its value, as clients know it. */
+    /** Converts a stored entry to the form that clients see. */
     public KeyValue relative(KeyValue stored) {
         return renamed(stored, relative(stored.key()));
     }
 
-    /** Returns a change of a key of the store, as clients know it. */
+    /** Converts a store event to the form that clients see. */
     public KeyEvent relative(KeyEvent stored) {
         Key key = relative(stored.key());
         KeyValue current = stored.current();

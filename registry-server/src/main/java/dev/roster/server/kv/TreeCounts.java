@@ -35,7 +35,7 @@ final class TreeCounts {
         });
     }
 
-    /** Counts the whole tree as it is now: by its changes since the last time, if the history reaches back so far. */
+    /** Updates the counts: incrementally if the history reaches back far enough, otherwise by a full scan. */
     synchronized void catchUp(Store store) {
         ReadView view = store.view();
         Revision since = counted;

@@ -26,11 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction of a client, checked against grants and limits in all its branches, and what the log gets of it.
+ * A client transaction, checked against grants and limits in all branches, and its translation for the log.
  *
- * <p>The log gets compares and writes only. Results are encoded and remembered by every replica, so reads of ranges in the log would let
- * one client fill the memory of all members. The member that was asked reads them from the history instead, see {@link BoundedRead}. Each
- * branch ends with guards, which have the store refuse it for a lease of others, or for a revision that cannot be read.
+ * <p>Only compares and writes go into the log. Every replica encodes and caches results, so range reads in the log
+ * would let one client fill the memory of all members. The receiving member reads them from the history instead, see
+ * {@link BoundedRead}. Each branch ends with guards that make the store reject a foreign lease or an unreadable
+ * revision.
  */
 final class TreeTxn {
 
@@ -59,7 +60,7 @@ final class TreeTxn {
         this.logged = translate(asked, 1);
     }
 
-    /** Returns the keys that an operation names, which is not a transaction. */
+    /** Returns the key range of an operation other than a transaction. */
     static KeyRange rangeOf(Operation operation) {
         return switch (operation) {
             case PutKey put -> KeyRange.of(put.key());
@@ -147,14 +148,14 @@ final class TreeTxn {
         }
     }
 
-    /** Has the first branch write one of the tree's {@linkplain Tree#own own keys} as well, and run only on a condition on it. */
+    /** Adds a write of an {@linkplain Tree#own internal key} to the success branch, and a compare on that key. */
     void alsoWrite(Compare condition, PutKey own) {
         alsoCompare(condition);
         logged = new Txn(logged.compares(), Stream.concat(logged.then().stream(), Stream.of(own)).toList(),
                 logged.otherwise());
     }
 
-    /** Has the first branch run only on a condition on one of the tree's own keys. */
+    /** Adds a compare on an internal key of the tree. */
     void alsoCompare(Compare condition) {
         logged = new Txn(Stream.concat(logged.compares().stream(), Stream.of(condition)).toList(), logged.then(),
                 logged.otherwise());
@@ -172,7 +173,10 @@ final class TreeTxn {
         return asked;
     }
 
-    /** Returns what is proposed. Each branch has the writes and nested transactions of the one that was asked for first, in their order. */
+    /**
+     * Returns the transaction to propose. Each branch starts with the client's writes and nested transactions, in
+     * order.
+     */
     Txn logged() {
         return logged;
     }
@@ -186,7 +190,7 @@ final class TreeTxn {
         return writes;
     }
 
-    /** Tells whether its answer may hold keys. */
+    /** Returns whether its response may contain keys. */
     boolean reads() {
         return reads;
     }
@@ -195,7 +199,7 @@ final class TreeTxn {
         return readsPast;
     }
 
-    /** Returns the ranges of the store that it names, but those of a single key. */
+    /** Returns its store ranges, except single keys. */
     List<KeyRange> ranges() {
         return compared.isEmpty() && read.isEmpty()
                 ? deleted
@@ -203,8 +207,8 @@ final class TreeTxn {
     }
 
     /**
-     * Refuses it if its ranges pass too many keys. One range may have any size, or a large tree could be neither counted nor emptied;
-     * but not that of a compare, which every replica would have to pass again and again.
+     * Rejects a transaction whose ranges scan too many keys. One range is exempt, or a large tree could be neither
+     * counted nor emptied. Compare ranges are never exempt, because every replica has to scan them.
      */
     void checkSpan(ReadView view) {
         if (compared.isEmpty() && read.size() + deleted.size() <= 1) {
@@ -221,7 +225,7 @@ final class TreeTxn {
         }
     }
 
-    /** Returns the operations that would run at a revision, those of nested transactions in their place. */
+    /** Returns the operations that would run at a revision, with nested transactions flattened. */
     List<Operation> running(ReadView view) {
         return running(asked, view).toList();
     }
@@ -231,7 +235,7 @@ final class TreeTxn {
                 .flatMap(operation -> operation instanceof Txn inner ? running(inner, view) : Stream.of(operation));
     }
 
-    /** Says a refusal of the store in the terms of the tree. */
+    /** Translates a store failure into the terms of the tree. */
     Throwable translated(Throwable failure) {
         return switch (Steps.causeOf(failure)) {
             case KeyNotFoundException e when tree.contains(e.key()) -> new KeyNotFoundException(tree.relative(e.key()));

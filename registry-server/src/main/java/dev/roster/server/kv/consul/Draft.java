@@ -23,12 +23,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Changes on top of a view. The store compares before it writes, and writes a key once; so a draft keeps the net result, and a compare
- * for all that it has read. It does not compare what it only overwrites, so writers of one key do not get in each other's way.
+ * Uncommitted changes on top of a view. A store transaction compares first and writes each key once, so a draft keeps
+ * the net result plus a compare for everything it has read. Blind writes are not compared, so writers of one key do not
+ * conflict.
  */
 final class Draft {
 
-    /** The revision of what is not committed yet. */
+    /** Placeholder revision of uncommitted entries. */
     static final long PENDING = -1;
 
     private final Layout layout;
@@ -70,7 +71,7 @@ final class Draft {
         return cleared.stream().anyMatch(key::startsWith);
     }
 
-    /** Reads the keys of a prefix in their order. A compare does not see a key that has gone, but it sees its tombstone. */
+    /** Reads the keys with a prefix, in order. A compare cannot see a deleted key, but it sees the tombstone. */
     Collection<Entry> readTree(String prefix) {
         Stream.of(layout.values.below(prefix), layout.gone.below(prefix), layout.cleared.below(""))
                 .forEach(this::expectNoPuts);
@@ -88,7 +89,9 @@ final class Draft {
                 null));
     }
 
-    /** Writes a key, unless that changes nothing: jobs that copy the same configuration every minute must wake nobody. */
+    /**
+     * Writes a key unless nothing changes, so that jobs that copy the same configuration every minute wake no watchers.
+     */
     Entry write(String key, Value value, UnaryOperator<Entry.Attributes> change) {
         Optional<Entry> before = peek(key);
         Entry.Attributes attributes = change.apply(before.map(Entry::attributes).orElse(Entry.Attributes.NONE));
@@ -125,7 +128,7 @@ final class Draft {
         return written.isEmpty() && deleted.isEmpty() && cleared.isEmpty();
     }
 
-    /** Refuses it if its puts add more than there is room for. What it deletes makes room for the next one. */
+    /** Checks the puts against the quota. Deletes free space only for later transactions. */
     void admit(KeyQuota quota) {
         long keys = 0;
         long bytes = 0;
@@ -158,7 +161,7 @@ final class Draft {
         return new Txn(List.copyOf(compares), operations, List.of());
     }
 
-    /** Whoever ends the session compares this list, and so misses no lock. */
+    /** Ending a session compares this list, so it misses no lock. */
     private Operation noteLocks(String session) {
         depend(layout.held.key(session));
         List<String> held = Stream.concat(layout.heldBy(view, session).stream(), written.keySet().stream()).distinct()

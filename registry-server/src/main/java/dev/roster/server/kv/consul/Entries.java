@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Reads the entries of a namespace as this member has them. Lists leave out what the caller may not read. Thread-safe. */
+/** Reads the entries of a namespace from the local replica. Lists omit what the caller may not read. Thread-safe. */
 public final class Entries {
 
     private final Store store;
@@ -26,7 +26,6 @@ public final class Entries {
     private final Tombstones tombstones;
     private final Scans scans;
 
-    /** Makes it. */
     public Entries(Store store, NamespaceName namespace, Scans scans) {
         this.store = store;
         this.layout = new Layout(namespace);
@@ -34,7 +33,7 @@ public final class Entries {
         this.scans = scans;
     }
 
-    /** Finds the entry of a key that is not empty. */
+    /** Finds an entry; the key must not be empty. */
     public IndexedRead<Entry> find(Caller caller, String key) {
         layout.tree.require(caller, Tree.READ, KeyRange.of(Key.of(Entry.checked(key))));
         ReadView view = store.view();
@@ -52,7 +51,10 @@ public final class Entries {
                         entry -> entry.key().length() + entry.value().size()));
     }
 
-    /** Lists the keys of a prefix. Unless the separator is empty, each is cut after the first one that follows the prefix. */
+    /**
+     * Lists the keys with a prefix. If a separator is given, each key is cut after its first occurrence behind the
+     * prefix.
+     */
     public IndexedRead<String> names(Caller caller, String prefix, String separator) {
         return scan(caller, store.view(), prefix, new Gathering<>(stored -> {
             String key = layout.values.nameOf(stored.key());
@@ -73,22 +75,21 @@ public final class Entries {
         }));
     }
 
-    /** Returns the one tree that it reads. */
     public Tree tree() {
         return layout.tree;
     }
 
-    /** Returns the attributes that a key had at a revision, for whoever was allowed to read it. */
+    /** Returns a key's attributes at a revision. The calling code must have checked read access. */
     public Entry.Attributes attributesOf(KeyValue key, Revision at) {
         return layout.attributesOf(store.viewAt(at), key.key().utf8());
     }
 
-    /** Bounds what is kept of deleted keys. To be called now and then on one member. */
+    /** Bounds the number of tombstones. Call it periodically on one member. */
     public void mergeTombstones() {
         tombstones.merge(store);
     }
 
-    /** An answer that grows, without equal neighbours. */
+    /** Collects a response, dropping consecutive duplicates. */
     private static final class Gathering<T> {
 
         private final Function<KeyValue, T> reader;

@@ -9,7 +9,7 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * A key with all that is known of it.
+ * A Consul key with its value and attributes.
  *
  * @param created the revision that created it
  * @param modified the revision that last changed its value or its attributes
@@ -19,13 +19,13 @@ public record Entry(String key, Value value, Attributes attributes, long created
     /** Longest value, and most bytes of all values of a transaction: Consul's default. */
     public static final int MAX_VALUE_BYTES = 512 * 1024;
 
-    /** Longest key. The one command that ends a session names each of its keys up to eight times. */
+    /** Maximum key length. The single command that ends a session names each of its keys up to eight times. */
     static final int MAX_KEY_BYTES = 1024;
 
     /**
      * What a key has beside its value.
      *
-     * @param flags 64 bits that mean something to clients only
+     * @param flags 64 bits that are opaque to the server
      * @param lockIndex how often it was locked since it was created
      * @param session the id of the session that holds it, empty if none does
      */
@@ -69,7 +69,7 @@ public record Entry(String key, Value value, Attributes attributes, long created
         return new Entry(key, Value.EMPTY, attributes, created, modified);
     }
 
-    /** Refuses a key or prefix that is too long, or was not UTF-8. */
+    /** Rejects a key or prefix that is too long, or was not UTF-8. */
     static String checked(String key) {
         if (key.getBytes(UTF_8).length > MAX_KEY_BYTES
                 || key.codePoints()

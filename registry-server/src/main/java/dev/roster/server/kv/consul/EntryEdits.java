@@ -32,7 +32,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes entries as Roster's own API does keys. Flags and locks stay as they are; a lock keeps no writer away in Consul either.
+ * Changes Consul entries through Roster's own API. Flags and locks are kept; as in Consul, locks are advisory.
  * Thread-safe.
  */
 public final class EntryEdits {
@@ -41,14 +41,12 @@ public final class EntryEdits {
     private final Layout layout;
     private final KeyQuota quota;
 
-    /** Makes it. */
     public EntryEdits(Store store, NamespaceName namespace, KeyQuota quota) {
         this.store = store;
         this.layout = new Layout(namespace);
         this.quota = quota;
     }
 
-    /** Returns the one tree that it changes. */
     public Tree tree() {
         return layout.tree;
     }
@@ -84,7 +82,7 @@ public final class EntryEdits {
      * Deletes the keys of a prefix if all conditions on them hold.
      *
      * @param prefix null for all keys
-     * @return if it has succeeded, its first result tells how many there were
+     * @return the result; on success, its first entry has the number of deleted keys
      */
     public TxnResult deleteAll(Caller caller, @Nullable Key prefix, List<Compare> conditions) {
         String name = prefix == null ? "" : Entry.checked(prefix.utf8());
@@ -95,7 +93,7 @@ public final class EntryEdits {
                 unlessEmpty(values, layout.clearing(name, List.of())))));
     }
 
-    /** A tombstone for nothing would make applications reload. */
+    /** A tombstone without a deletion would make applications reload. */
     private static Txn unlessEmpty(KeyRange range, List<Operation> deletion) {
         return new Txn(List.of(new Compare(range, Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null)), List.of(),
                 deletion);

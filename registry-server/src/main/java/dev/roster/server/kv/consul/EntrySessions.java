@@ -40,8 +40,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The sessions of a namespace. One ends in a single transaction with its locks and the begin of their delay, so no member ever sees a
- * key that is free too early. Thread-safe.
+ * The Consul sessions of a namespace. One transaction ends a session, releases its locks and starts their lock delay,
+ * so no member ever sees a key free too early. Thread-safe.
  */
 public final class EntrySessions {
 
@@ -55,7 +55,7 @@ public final class EntrySessions {
     private final Scans scans;
     private final LongSupplier random;
 
-    /** @param random gives ids */
+    /** Creates the service. */
     public EntrySessions(Store store, NamespaceName namespace, KeyQuota quota, KeyLeases leases, Scans scans,
             LongSupplier random) {
         this.store = store;
@@ -90,7 +90,7 @@ public final class EntrySessions {
                 : attach.apply(LeaseId.NONE));
     }
 
-    /** Gives a session its full time again. Empty if it has ended, or its time was over. */
+    /** Renews a session. Empty if it has ended or expired. */
     public Optional<Session> renew(Caller caller, String id) {
         layout.tree.requireSomewhere(caller, Tree.WRITE);
         ReadView view = Outcome.await(store.linearizableView());
@@ -101,7 +101,7 @@ public final class EntrySessions {
                 .isPresent());
     }
 
-    /** Empty if the session does not live; {@link LeaseId#NONE} if it has no timeout. */
+    /** Empty if the session is not alive; {@link LeaseId#NONE} if it has no timeout. */
     private Optional<LeaseId> leaseOf(ReadView view, String id) {
         return view.find(layout.alive.key(id)).map(KeyValue::lease);
     }
@@ -146,7 +146,7 @@ public final class EntrySessions {
         tree.requireSomewhere(caller, Tree.WRITE);
         end(id, (session, held) -> {
             session.requireUser(caller, tree);
-            // The refusal names no key, since the caller may not even be allowed to see it.
+            // The error names no key, since the caller may not be allowed to see it.
             if (!held.stream().allMatch(key -> tree.allows(caller, Tree.WRITE, KeyRange.of(Key.of(key))))) {
                 tree.require(caller, Tree.WRITE, KeyRange.ALL);
             }
@@ -154,9 +154,9 @@ public final class EntrySessions {
     }
 
     /**
-     * Ends a session, and tells whether it was still there.
+     * Ends a session and returns whether it still existed.
      *
-     * @param guard is shown the session and its keys, and may refuse
+     * @param guard receives the session and its keys, and may throw to prevent this
      */
     boolean end(String id, BiConsumer<Session, List<String>> guard) {
         return OptimisticChange.<Boolean>byThePresent(store, view -> {
@@ -194,7 +194,9 @@ public final class EntrySessions {
         return ended;
     }
 
-    /** Values are neither compared nor sent, so however large they are and however often they are written, a session can end. */
+    /**
+     * Values are neither compared nor sent, so large or frequently written values cannot keep a session from ending.
+     */
     private Txn ending(ReadView view, Session session, List<String> held, LeaseId delaying) {
         String id = session.id();
         List<Compare> compares = new ArrayList<>(

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Carries out steps on the entries of a namespace, all or none. Thread-safe. */
+/** Runs Consul transactions atomically on the entries of a namespace. Thread-safe. */
 public final class EntryTransactions {
 
-    /** Most steps of a transaction, as in Consul. */
+    /** Maximum number of steps of a transaction, as in Consul. */
     public static final int MAX_STEPS = 128;
 
-    /** One attempt fails only because another writer has succeeded; threads that lock with one session compete like that. */
+    /** An attempt fails only if another writer succeeded; threads that lock with one session compete like this. */
     private static final int MAX_ATTEMPTS = 64;
 
     private final Store store;
@@ -38,7 +38,6 @@ public final class EntryTransactions {
     private final KeyQuota quota;
     private final Scans scans;
 
-    /** Makes it. */
     public EntryTransactions(Store store, NamespaceName namespace, KeyQuota quota, Scans scans) {
         this.store = store;
         this.layout = new Layout(namespace);
@@ -47,9 +46,9 @@ public final class EntryTransactions {
     }
 
     /**
-     * Carries out at most {@link #MAX_STEPS} steps.
+     * Runs at most {@link #MAX_STEPS} steps.
      *
-     * @param stale whether steps that only read may see what this member has
+     * @param stale whether a read-only transaction may use the local replica
      */
     public TransactionResult commit(Caller caller, List<Step> steps, boolean stale) {
         layout.tree.requireSomewhere(caller, Tree.READ);
@@ -70,7 +69,7 @@ public final class EntryTransactions {
         }
     }
 
-    /** Only a view of the present may say no, or that there is nothing to do. Any may say yes, since the store compares. */
+    /** A failure or no-op is final only on a linearizable view. A write may use any view, since the store compares. */
     private Optional<TransactionResult> attempt(Caller caller, List<Step> steps, ReadView view, boolean isPresent) {
         Draft draft = new Draft(layout, view);
         List<KeyRange> ranges = steps.stream().filter(step -> step.verb().isOfTree())
@@ -100,7 +99,7 @@ public final class EntryTransactions {
         }
     }
 
-    /** Names keys and never values, which may be secret. */
+    /** Audits keys but never values, which may be secret. */
     private static void note(List<Step> steps) {
         if (AuditContext.current().isPresent()) {
             steps.stream().filter(step -> step.verb().writes())
@@ -111,7 +110,9 @@ public final class EntryTransactions {
         }
     }
 
-    /** Fills in the revisions of what was written. The transaction is done by now, so no failure may look like a refusal. */
+    /**
+     * Fills in the revisions of written entries. The transaction is committed, so no failure may look like a rejection.
+     */
     private TransactionResult settled(TransactionResult verdict, Revision revision) {
         try {
             return new TransactionResult(verdict.results().stream()

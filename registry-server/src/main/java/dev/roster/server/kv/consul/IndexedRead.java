@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** What a read has found in this member's replica, and the way to wait for it to change. */
+/** A read result from the local replica, with its index for blocking queries. */
 public final class IndexedRead<T> {
 
     private final List<T> found;
@@ -18,7 +18,7 @@ public final class IndexedRead<T> {
     private final KeyRange range;
     private final Revision revision;
 
-    /** @param range keys of the store, one of which changes after {@code revision} if what was found does */
+    /** @param range store keys, one of which changes after {@code revision} whenever the result does */
     IndexedRead(List<T> found, long index, Store store, KeyRange range, Revision revision) {
         this.found = found;
         this.index = index;
@@ -36,7 +36,7 @@ public final class IndexedRead<T> {
         return index;
     }
 
-    /** Returns what an executor completes when it may have changed. Whoever stops waiting cancels that. */
+    /** Returns a future that the executor completes when the result may have changed. Cancel it to stop waiting. */
     public CompletableFuture<Boolean> change(Executor executor) {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         ChangeCursor cursor = store.cursor(List.of(range), revision,

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the tree of one namespace lies in the store, behind {@code kv/<namespace>/consul}.
+ * The store layout of a namespace's tree, below {@code kv/<namespace>/consul}.
  *
  * <pre>
  * /KEY             the value as it is; written whenever the attributes are
  * !attributes/KEY  flags and lock, if it has any
- * !delay/KEY       on a lease, while nobody may lock the key
+ * !delay/KEY       on a lease, during the key's lock delay
  * !gone/KEY        see Tombstones
  * !cleared/PREFIX  see Tombstones
  * !session/ID      the terms of a session; on no lease, since it must be there until its locks are released
@@ -39,7 +39,7 @@ final class Layout {
 
     private static final int VERSION = 1;
 
-    /** The value of a key that says all by being there. */
+    /** The value of a marker key, of which only the existence matters. */
     private static final Value MARK = new ValueWriter(VERSION).toValue();
 
     final Tree tree;
@@ -53,7 +53,7 @@ final class Layout {
     final Area held;
     final Key sessionsChanged;
 
-    /** The keys of the store that begin with a root and go on with a name. */
+    /** The store keys that consist of a root and a name. */
     record Area(Key root) {
 
         Key key(String name) {
@@ -112,12 +112,12 @@ final class Layout {
         return put(held.key(session), new ValueWriter(VERSION).texts(keys).toValue());
     }
 
-    /** Returns what deletes a key. */
+    /** Returns the operations that delete a key. */
     List<Operation> deletion(String key) {
         return List.of(delete(values.key(key)), delete(attributes.key(key)), mark(gone.key(key)));
     }
 
-    /** Returns what deletes the keys of a prefix, but for those that the same transaction puts. */
+    /** Returns the operations that delete the keys with a prefix, except those that the same transaction puts. */
     List<Operation> clearing(String prefix, Collection<String> spared) {
         List<Operation> operations = new ArrayList<>();
         for (Area area : List.of(values, attributes)) {
@@ -153,7 +153,7 @@ final class Layout {
         return view.find(key).map(found -> found.modified().value()).orElse(0L);
     }
 
-    /** Holds while a key of the store is as a view shows it, there or not. */
+    /** Returns a guard that a store key is as in the view, present or absent. */
     static Compare unchanged(ReadView view, Key key) {
         return Compare.modifiedAt(key, new Revision(modified(view, key)));
     }

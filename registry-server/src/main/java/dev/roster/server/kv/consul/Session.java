@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What holds locks. It never changes.
+ * A Consul session, which holds locks. Immutable.
  *
  * @param id a UUID in lower case
  * @param owner the name of the caller that created it
- * @param created the revision that did so
+ * @param created the revision that created it
  */
 public record Session(String id, String owner, Terms terms, long created) {
 
-    /** Most locks of a session. It ends in one transaction, in which each takes four operations. */
+    /** Maximum number of locks of a session. It ends in one transaction, in which each takes four operations. */
     static final int MAX_LOCKS = 200;
 
     private static final int MAX_CHECKS = 16;
@@ -36,19 +36,19 @@ public record Session(String id, String owner, Terms terms, long created) {
     }
 
     /**
-     * What a client asks for.
+     * The settings that a client requests.
      *
-     * @param node whose checks are meant
-     * @param lockDelay for which nobody can lock its keys after its end
-     * @param ttl as the client wrote it, only to be told again
+     * @param node the node to which the checks belong
+     * @param lockDelay how long its keys cannot be locked after it ends
+     * @param ttl as the client wrote it; only echoed back
      * @param nodeChecks ids of checks; the session ends when one is critical or gone
-     * @param serviceChecks more of them, which clients tell apart
+     * @param serviceChecks further check ids, which clients list separately
      */
     public record Terms(String name, String node, Behavior behavior, Duration lockDelay, String ttl,
             List<String> nodeChecks,
             List<String> serviceChecks) {
 
-        /** Stands for the agent on the node. There is none, so it never fails. */
+        /** The check of the node's Consul agent. There is no agent, so it never fails. */
         public static final String AGENT_CHECK = "serfHealth";
 
         public Terms {
@@ -72,7 +72,10 @@ public record Session(String id, String owner, Terms terms, long created) {
         return ID.matcher(text).matches();
     }
 
-    /** Refuses who may not use, renew or end it. Its id is no secret: whoever reads a locked key sees it. */
+    /**
+     * Denies a caller that may not use, renew or end the session. The id is no secret: any reader of a locked key sees
+     * it.
+     */
     void requireUser(Caller caller, Tree tree) {
         if (!caller.name().equals(owner)) {
             tree.require(caller, Tree.WRITE, KeyRange.ALL);

@@ -22,15 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the sessions whose time is over or whose checks fail. The end of a lease only deletes a key, and cannot release locks. The leader
- * reaps, but it does no harm if several members do. It reads all sessions once and then follows the history. For one thread.
+ * Ends sessions that have expired or whose checks fail; lease expiry only deletes a key and cannot release locks. Runs
+ * on the leader, though several reapers do no harm. Reads all sessions once and then follows the history. Not
+ * thread-safe.
  */
 public final class SessionReaper {
 
-    /** Most sessions that are ended side by side in a round. */
+    /** Maximum number of sessions ended concurrently in a round. */
     private static final int MAX_ENDINGS = 256;
 
-    /** Most sessions whose checks are looked at in a round. */
+    /** Maximum number of sessions whose checks are evaluated in a round. */
     private static final int MAX_CHECKED = 1000;
 
     private static final Logger log = LoggerFactory.getLogger(SessionReaper.class);
@@ -43,14 +44,14 @@ public final class SessionReaper {
     private final Counter lapsed;
     private final Counter failed;
 
-    /** Sessions that are to end, each with what counts its cause. */
+    /** Sessions to end, each with the counter for its cause. */
     private final Map<String, Counter> doomed = new LinkedHashMap<>();
 
-    /** Sessions with checks, in the order of their turns. */
+    /** Sessions with checks, in round-robin order. */
     private final SequencedSet<String> checked = new LinkedHashSet<>();
     private @Nullable Revision followed;
 
-    /** @param healthy tells of a node and the id of a check whether that exists and is not critical */
+    /** Creates the reaper. */
     public SessionReaper(Store store, EntrySessions sessions, BiPredicate<String, String> healthy, Executor threads,
             MeterRegistry meters) {
         this.store = store;
@@ -67,7 +68,7 @@ public final class SessionReaper {
                 .description("Sessions of Consul that this member has ended").tag("cause", cause).register(meters);
     }
 
-    /** Does a round if this member leads. */
+    /** Runs a round if this member is the leader. */
     public void reap(boolean leads) {
         if (!leads) {
             forget();

@@ -6,10 +6,10 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Value;
 
 /**
- * One step of a transaction. It sees what those before it did. Each verb uses only some of the components.
+ * One step of a transaction, which sees the effects of earlier steps. Each verb uses only some of the fields.
  *
- * @param key for the verbs of trees a prefix, which may be empty
- * @param index the revision that must have changed the key last; for {@link Verb#CAS}, 0 says that it must be absent
+ * @param key the key; for tree verbs a prefix, possibly empty
+ * @param index the expected revision of the key's last change; for {@link Verb#CAS}, 0 means absent
  * @param session the id of a session, or empty
  */
 public record Step(Verb verb, String key, Value value, long flags, long index, String session) {
@@ -18,7 +18,7 @@ public record Step(Verb verb, String key, Value value, long flags, long index, S
     public enum Verb {
         SET, CAS, LOCK, UNLOCK, DELETE, DELETE_CAS, DELETE_TREE, GET, GET_OR_EMPTY, GET_TREE, CHECK_INDEX, CHECK_SESSION, CHECK_NOT_EXISTS;
 
-        /** Tells whether it may change something. */
+        /** Returns whether it may change something. */
         public boolean writes() {
             return compareTo(GET) < 0;
         }
@@ -34,7 +34,7 @@ public record Step(Verb verb, String key, Value value, long flags, long index, S
         }
     }
 
-    /** Makes one with a copy of a value of at most {@link Entry#MAX_VALUE_BYTES}. */
+    /** Creates a step with a copy of a value of at most {@link Entry#MAX_VALUE_BYTES}. */
     public static Step of(Verb verb, String key, byte[] value, long flags, long index, String session) {
         return new Step(verb, key, Value.of(value), flags, index, session);
     }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps of a transaction on a draft. It goes on after a failure, so that all are told. */
+/** Applies the steps of a transaction to a draft. Continues after a failure, so that all failures are reported. */
 final class StepRun {
 
     private final Caller caller;
@@ -71,7 +71,7 @@ final class StepRun {
         return condition.test(found.get()) ? null : otherwise;
     }
 
-    /** A holder whose time is over stays in the way until its end is committed, and with it the lock delay. */
+    /** An expired holder blocks the lock until its end, and with it the lock delay, is committed. */
     private @Nullable Reason obstacleToLock(Step step) {
         String id = step.session();
         if (draft.depend(layout.delays.key(step.key())).isPresent()) {

@@ -14,21 +14,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tells when keys were deleted, so that the index of a prefix rises with a deletion and is the same on all members. Each deletion
- * leaves a mark for its key or prefix.
+ * Records when keys were deleted, so that the index of a prefix rises with each deletion and is the same on all
+ * members. Each deletion leaves a tombstone for its key or prefix.
  *
- * <p>When there are too many, close neighbours are merged into one mark for the prefix that they share. That raises the index below
- * this prefix alone: keys that come and go in one place do not make applications reload their configuration from another.
+ * <p>If there are too many, neighbours are merged into one for their common prefix. That raises the index only below
+ * this prefix, so churn in one place does not make applications reload configuration from another.
  */
 final class Tombstones {
 
-    /** Most marks of each kind after a merge. A read of a prefix passes all that are below it. */
+    /** Maximum number of tombstones of each kind after a merge. A prefix read scans all below it. */
     static final int MAX_MARKS = 4096;
 
     /** Least number of marks that are merged into one. */
     private static final int MERGED = MAX_MARKS / 8;
 
-    /** Most merges at a time, so that it ends however fast keys are deleted. */
+    /** Bounds one run, however fast keys are deleted. */
     private static final int MAX_MERGES = 1000;
 
     private final Layout layout;
@@ -54,7 +54,10 @@ final class Tombstones {
                 .mapToLong(mark -> mark.modified().value()).reduce(ofKey(view, prefix), Math::max);
     }
 
-    /** Merges marks until there are few enough. It compares nothing, since the new mark is later than all that it replaces. */
+    /**
+     * Merges tombstones until they are within the limit. Needs no compare, since the new one is later than all it
+     * replaces.
+     */
     void merge(Store store) {
         for (Layout.Area area : List.of(layout.gone, layout.cleared)) {
             for (int i = 0; i < MAX_MERGES; i++) {

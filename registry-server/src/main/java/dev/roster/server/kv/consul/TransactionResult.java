@@ -4,22 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a transaction.
+ * The result of a transaction.
  *
  * @param results what its steps have read or written, in their order; only those of reads have values
  * @param failures if there are any, nothing was changed and there are no results
  */
 public record TransactionResult(List<Entry> results, List<Failure> failures) {
 
-    /** Why a step cannot be taken. */
+    /** Why a step failed. */
     public enum Reason {
         ABSENT, EXISTS, OTHER_INDEX, OTHER_HOLDER, LOCK_DELAY, NO_SESSION
     }
 
     /**
-     * A step that cannot be taken.
+     * A failed step.
      *
-     * @param step its place in the transaction, from 0
+     * @param step its zero-based position in the transaction
      * @param found the key as the step has found it, null if it is absent
      */
     public record Failure(int step, Reason reason, @Nullable Entry found) {}

@@ -1,6 +1,7 @@
 /**
- * The keys of Consul's clients: entries with flags, and sessions that lock them. A change is worked out on a {@code Draft}, and
- * committed if what it has read is still so. Methods wait for the store, so they are not for event loops. It knows no HTTP.
+ * Consul's key-value model: entries with flags, and sessions that lock them. A change is computed on a {@code Draft}
+ * and committed if what it read is unchanged. Methods block on the store, so do not call them on event loops.
+ * Independent of HTTP.
  */
 @NullMarked
 package dev.roster.server.kv.consul;

@@ -16,12 +16,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries one change out on a draft, by the rules of etcd 3.4. Whatever is refused is refused before the draft is touched, and in
- * etcd's order.
+ * Applies one change to a draft, by the rules of etcd 3.4. All checks run before the draft is touched, in etcd's order.
  */
 final class ChangeRun {
 
-    /** Most nodes of a tree. A directory goes at one revision however large it is, and all other commands wait for that. */
+    /**
+     * Maximum number of nodes in a tree. A directory of any size is deleted in one revision, which blocks all other
+     * commands.
+     */
     static final int MAX_NODES = 200_000;
 
     private final Draft draft;

@@ -6,13 +6,13 @@ import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes one listing, and gives up when it grows too large. */
+/** Builds one listing, and fails if it grows too large. */
 final class DirectoryReader {
 
-    /** Most that a listing may hold. The protocol has no pages, so all of it is in memory at once. */
+    /** Maximum size of a listing. The protocol has no paging, so all of it is in memory at once. */
     static final int MAX_BYTES = 16 << 20;
 
-    /** About what a node takes in an answer beside path and value. */
+    /** Approximate size of a node in a response, without path and value. */
     private static final int NODE_BYTES = 100;
 
     private final NodeKeys keys;

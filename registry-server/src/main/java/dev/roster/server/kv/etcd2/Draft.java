@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The tree at one revision with changes on top, which become one transaction. For one thread. */
+/** The tree at one revision plus uncommitted changes, which become one transaction. Not thread-safe. */
 final class Draft {
 
-    /** Most that the events in the window may take together; 1,000 of the largest would take a gigabyte. */
+    /** Maximum total size of the event window; 1,000 of the largest events would take a gigabyte. */
     static final int MAX_WINDOW_BYTES = 16 << 20;
 
     /** An event up to this size stays in its slot when it leaves the window early, so a large one empties at most 130 slots. */
     private static final int SMALL_EVENT_BYTES = 8 << 10;
 
-    /** From these on it is full. They leave room in a command for the largest change: 260 operations and 1.9 MB. */
+    /** Thresholds for a full draft. They leave room in a command for the largest change: 260 operations and 1.9 MB. */
     private static final int FULL_OPERATIONS = 700;
 
     private static final int FULL_BYTES = 256 << 10;
@@ -60,8 +60,8 @@ final class Draft {
     }
 
     /**
-     * Tells whether a change may be added. A directory is removed by a draft of its own: that takes ranges, which are read from
-     * the revision alone, and watches ask what was there at the revision before.
+     * Returns whether a change may be added. Removing a directory needs its own draft: its range reads see only the
+     * base revision, and watches look up what existed at the revision before.
      */
     boolean hasRoomFor(NodeChange change) {
         return isEmpty() || (cleared.isEmpty() && written.size() < FULL_OPERATIONS && bytes < FULL_BYTES
@@ -72,7 +72,7 @@ final class Draft {
         return !base.read(keys.children(directory), 1).keys().isEmpty();
     }
 
-    /** Writes the nodes of one change, directories before what is in them; or none, if the quota has no room for them. */
+    /** Writes the nodes of one change, parents first; writes none if they exceed the quota. */
     void put(List<Node> changed) {
         long moreKeys = 0;
         long moreBytes = 0;
@@ -121,9 +121,9 @@ final class Draft {
         }
     }
 
-    /** Ends a change: its event enters the window, and the index counts on. */
+    /** Completes a change: adds its event to the window and increments the index. */
     NodeEvent conclude(NodeEvent event) {
-        // Nobody is told of a refresh, so its values would only push other events out.
+        // Watchers are not notified of a refresh, so its values would only evict other events.
         Value stored = NodeRecords.ofEvent(event.refresh()
                 ? new NodeEvent(event.action(), event.node().withValue(null), null, true, event.time())
                 : event);
@@ -144,7 +144,7 @@ final class Draft {
         return event;
     }
 
-    /** Returns what holds as long as nobody else has changed the tree. */
+    /** Returns a guard that no other writer has changed the tree. */
     Compare unchanged() {
         return Compare.modifiedAt(keys.head(), base.find(keys.head()).map(KeyValue::modified).orElse(Revision.ZERO));
     }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's copy of the last events, and the watches that read it. From the first watch on, one watch of the store keeps it
- * current, so an event is decoded once however many wait for it, and wakes only those on its path. One lock guards all of it.
+ * This member's copy of the latest events, and the watches that read it. From the first watch on, a single store watch
+ * keeps it current, so each event is decoded once and wakes only the watches on its path. One lock guards all state.
  */
 final class EventWindow implements WatchListener, AutoCloseable {
 
@@ -93,12 +93,12 @@ final class EventWindow implements WatchListener, AutoCloseable {
         }
     }
 
-    /** Returns views that have all new events between them: more than one if the ring has gone round since the last time. */
+    /** Returns views that together hold all new events: more than one if the ring has wrapped since the last call. */
     private Deque<ReadView> viewsUpTo(ReadView present) {
         Deque<ReadView> views = new ArrayDeque<>(List.of(present));
         long oldest = TreeView.of(keys, present).head().oldest();
         while (!readers.isEmpty() && oldest > head.index() + 1) {
-            // No batch fills the window, so that of the revision which wrote the oldest event reaches further back.
+            // No batch fills the window, so the window at the oldest event's revision reaches further back.
             views.push(store.viewAt(views.getFirst().find(keys.event(oldest)).orElseThrow().modified()));
             oldest = TreeView.of(keys, views.getFirst()).head().oldest();
         }
@@ -134,7 +134,7 @@ final class EventWindow implements WatchListener, AutoCloseable {
         }
     }
 
-    /** Ends all watches, since nobody can tell what they have missed. */
+    /** Ends all watches, since they may have missed events. */
     private void forget() {
         readers.values().forEach(ofPath -> ofPath.forEach(reader -> reader.resumeAt(0)));
         readers.clear();
@@ -153,7 +153,7 @@ final class EventWindow implements WatchListener, AutoCloseable {
         private final Runnable ready;
         private final long opened = head.index();
 
-        /** First index that it has not looked at. While it is idle, {@link #wake} looks for it. */
+        /** The first index not yet examined. While the reader is idle, {@link #wake} examines events for it. */
         private long next;
 
         private boolean idle;
@@ -207,7 +207,10 @@ final class EventWindow implements WatchListener, AutoCloseable {
             ready.run();
         }
 
-        /** As in etcd, the past is sifted less: it shows hidden nodes, and the end of a directory that never held the watched one. */
+        /**
+         * As in etcd, past events are filtered less: they include hidden nodes, and removals of directories that never
+         * held the watched node.
+         */
         boolean wants(Committed committed) {
             NodeEvent event = committed.event();
             NodePath path = event.node().path();

@@ -20,10 +20,10 @@ public record Node(NodePath path, boolean directory, @Nullable String value, lon
     static final Node ROOT = new Node(NodePath.ROOT, true, null, 0, 0, null);
 
     /**
-     * When a node goes by itself.
+     * When a node expires.
      *
-     * @param at by the clock of the member that took the write
-     * @param ttl the time to live that was asked for
+     * @param at the expiry time, by the receiving member's clock
+     * @param ttl the requested TTL
      */
     public record Expiry(Instant at, Duration ttl) {}
 

@@ -7,9 +7,8 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 
 /**
- * What somebody may do at one path. A file needs a grant on its key. A directory needs one on everything in it, since to list it
- * shows that, and to delete it or give it a time to live removes it. Which of the two is there is known only when a request is
- * carried out.
+ * Access at one path. A file needs a grant on its key. A directory needs one on its whole subtree, since listing
+ * reveals it and deletion or a TTL removes it. The node's type is known only when the request runs.
  */
 sealed interface NodeAccess {
 
@@ -20,14 +19,14 @@ sealed interface NodeAccess {
     /** Throws {@link dev.roster.server.security.AccessException.ForbiddenException} unless it {@link #allows}. */
     void require(boolean directory);
 
-    /** Returns that of a caller, and refuses one who may do nothing there before anything is looked up. */
+    /** Returns a caller's access; a caller with none at this path is denied before any lookup. */
     static NodeAccess of(Tree tree, Caller caller, Role needed, NodePath path) {
         NodeAccess access = new OfCaller(tree, caller, needed, path);
         access.require(access.allows(true));
         return access;
     }
 
-    /** What grants allow. */
+    /** Access by a caller's grants. */
     record OfCaller(Tree tree, Caller caller, Role needed, NodePath path) implements NodeAccess {
 
         @Override
@@ -45,7 +44,7 @@ sealed interface NodeAccess {
         }
     }
 
-    /** For what the member does by itself. */
+    /** Unrestricted access for the member's own work. */
     record OfMember() implements NodeAccess {
 
         @Override

@@ -8,13 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A change that is asked for. Those that make a node also make the directories that lead to it. */
+/** A requested change. Those that create a node also create its missing parent directories. */
 public sealed interface NodeChange {
 
-    /** Returns the node that it is about. */
     NodePath path();
 
-    /** Returns what its event will say. */
+    /** Returns the action of its event. */
     default Action action() {
         return switch (this) {
             case SetNode _ -> Action.SET;
@@ -25,13 +24,13 @@ public sealed interface NodeChange {
         };
     }
 
-    /** Makes a node, in the place of a file if there is one. */
+    /** Creates a node, replacing an existing file. */
     record SetNode(NodePath path, Content content) implements NodeChange {}
 
-    /** Makes a node where there is none. */
+    /** Creates a node that must not exist yet. */
     record CreateNode(NodePath path, Content content) implements NodeChange {}
 
-    /** Makes a node in the directory {@code path}, named by the index of this change. */
+    /** Creates a node in the directory {@code path}, named by the index of this change. */
     record AppendNode(NodePath path, Content content) implements NodeChange {}
 
     /** Changes value and time to live of a file, or the time to live of a directory. */
@@ -40,7 +39,7 @@ public sealed interface NodeChange {
     /** Deletes a file; with {@code directory} also an empty directory; with {@code recursive} any. */
     record DeleteNode(NodePath path, boolean directory, boolean recursive, Condition condition) implements NodeChange {}
 
-    /** Deletes a node with all that is in it, if it is still to expire at just this time. */
+    /** Deletes a node and its subtree, if its expiry time is still this one. */
     record ExpireNode(NodePath path, Instant at) implements NodeChange {}
 
     /**
@@ -49,7 +48,7 @@ public sealed interface NodeChange {
      * @param value of a file
      * @param directory whether a new node is a directory
      * @param ttl null to stay until it is deleted
-     * @param refresh whether a node that exists keeps its value, and watches are not told
+     * @param refresh whether an existing node keeps its value and watchers are not notified
      */
     record Content(String value, boolean directory, @Nullable Duration ttl, boolean refresh) {
 
@@ -59,7 +58,7 @@ public sealed interface NodeChange {
         /** Longest time to live, about 158 years: the clients count nanoseconds since 1970 in 63 bits. */
         static final long MAX_TTL_SECONDS = 5_000_000_000L;
 
-        /** Refuses what is too long with {@link InvalidArgumentException}. */
+        /** Rejects what is too long with {@link InvalidArgumentException}. */
         public Content {
             int bytes = value.getBytes(UTF_8).length;
             if (bytes > MAX_VALUE_BYTES) {
@@ -73,17 +72,15 @@ public sealed interface NodeChange {
     }
 
     /**
-     * How a file has to be for a change to be made.
+     * The precondition of a change to a file.
      *
-     * @param value its value; empty for any
-     * @param index that of its last change, unsigned; 0 for any
+     * @param value the expected value; empty for any
+     * @param index the expected index of its last change, unsigned; 0 for any
      */
     record Condition(String value, long index) {
 
-        /** Asks for nothing. */
         public static final Condition NONE = new Condition("", 0);
 
-        /** Tells whether it asks for nothing. */
         public boolean isNone() {
             return equals(NONE);
         }

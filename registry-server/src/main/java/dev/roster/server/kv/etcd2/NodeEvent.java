@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param action what was done
  * @param node the node afterwards; one that is gone has neither value nor expiry
  * @param previous the node before, null if there was none
- * @param refresh whether only the time to live was renewed, of which no watch is told
+ * @param refresh whether only the TTL was renewed, which watchers do not see
  * @param time when it was decided
  */
 public record NodeEvent(Action action, Node node, @Nullable Node previous, boolean refresh, Instant time) {
@@ -18,7 +18,7 @@ public record NodeEvent(Action action, Node node, @Nullable Node previous, boole
     public enum Action {
         SET, CREATE, UPDATE, COMPARE_AND_SWAP, DELETE, COMPARE_AND_DELETE, EXPIRE;
 
-        /** Tells whether the node is gone afterwards. */
+        /** Returns whether the node is gone afterwards. */
         public boolean removes() {
             return this == DELETE || this == COMPARE_AND_DELETE || this == EXPIRE;
         }

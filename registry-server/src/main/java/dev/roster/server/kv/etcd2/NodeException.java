@@ -1,6 +1,6 @@
 package dev.roster.server.kv.etcd2;
 
-/** The tree is not as a request needs it. Nothing was done. An ordinary answer, so it has no stack trace. */
+/** A request does not fit the state of the tree. Nothing was changed. An ordinary outcome, so it has no stack trace. */
 public final class NodeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -9,7 +9,7 @@ public final class NodeException extends RuntimeException {
     private final String subject;
     private final long index;
 
-    /** What stands in the way. */
+    /** Why the request failed. */
     public enum Reason {
         NOT_FOUND, COMPARE_FAILED, NOT_A_FILE, NOT_A_DIRECTORY, EXISTS, ROOT_IS_READ_ONLY, NOT_EMPTY, HISTORY_CLEARED, TREE_FULL
     }
@@ -21,17 +21,16 @@ public final class NodeException extends RuntimeException {
         this.index = index;
     }
 
-    /** Returns what stands in the way. */
     public Reason reason() {
         return reason;
     }
 
-    /** Returns the path at which it does, or what was compared, which may be values. */
+    /** Returns the offending path or the failed comparison, which may contain values. */
     public String subject() {
         return subject;
     }
 
-    /** Returns the index at which the tree was so. */
+    /** Returns the tree's index at the failure. */
     public long index() {
         return index;
     }

@@ -27,19 +27,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes nodes whose time is over, while this member leads. The times are stored with the nodes; their order is in the leader's
- * memory, read when it takes over and kept current by a watch. That may lag, so each removal names the time that it goes by, and
- * fails on a node that was renewed.
+ * Removes expired nodes while this member is the leader. Expiry times are stored with the nodes; the leader keeps them
+ * sorted in memory, loaded on takeover and updated by a watch. That may lag, so each removal names the expiry time it
+ * expects and fails on a renewed node.
  *
- * <p>Nobody can renew a node while there is no leader. So a new one leaves each node that it finds its time to live once more, up
- * to {@link #MAX_GRACE}.
+ * <p>Nodes cannot be renewed without a leader, so a new leader gives each node its TTL once more, up to
+ * {@link #MAX_GRACE}.
  */
 final class NodeExpiry implements AutoCloseable {
 
-    /** Enough for whoever renews by heartbeats; a node that was given a day is not to get another. */
+    /** Enough for clients that renew by heartbeat; a node with a TTL of a day must not get another day. */
     static final Duration MAX_GRACE = Duration.ofMinutes(1);
 
-    /** Most removals of one round, behind which the changes of clients wait. */
+    /** Maximum number of removals per round; client changes queue behind them. */
     private static final int MAX_AT_ONCE = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeExpiry.class);
@@ -53,7 +53,7 @@ final class NodeExpiry implements AutoCloseable {
 
     private record Lead(long term, Deadlines deadlines, Watch watch) {}
 
-    /** A node whose entry says {@code stored}, and which is removed at {@code due}. */
+    /** A node with the stored expiry time {@code stored}, to be removed at {@code due}. */
     private record Deadline(Key entry, Instant stored, Instant due) {}
 
     NodeExpiry(Store store, NodeKeys keys, TreeWriter writer, InstantSource clock) {

@@ -6,7 +6,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 
 /**
- * Where the tree of one namespace lies in the store, behind {@code kv/<namespace>/etcd-v2}.
+ * The store layout of a namespace's tree, below {@code kv/<namespace>/etcd-v2}.
  *
  * <pre>
  * //a/b                the value of the file /a/b as it is, so that API and console show it like any key

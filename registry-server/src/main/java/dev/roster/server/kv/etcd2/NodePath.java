@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a node is.
+ * The path of a node.
  *
  * @param text each name after a slash, such as {@code /a/b}; empty for the root
  */
@@ -19,10 +19,10 @@ public record NodePath(String text) {
     /** Longest path, in UTF-8: half of what a key of the store may have. */
     static final int MAX_BYTES = 2048;
 
-    /** Most names in a path. One transaction makes all directories on it, and listings descend by recursion. */
+    /** Maximum path depth. One transaction creates all directories on a path, and listings recurse. */
     static final int MAX_DEPTH = 64;
 
-    /** Refuses what is no path, too long or too deep with {@link InvalidArgumentException}. */
+    /** Rejects a malformed, too long or too deep path with {@link InvalidArgumentException}. */
     public NodePath {
         if (!text.isEmpty() && (!text.startsWith("/") || text.endsWith("/") || text.contains("//"))) {
             throw new InvalidArgumentException("key", text, "a name after each slash, such as /a/b");
@@ -37,7 +37,6 @@ public record NodePath(String text) {
         }
     }
 
-    /** Tells whether this is the root. */
     public boolean isRoot() {
         return text.isEmpty();
     }
@@ -55,12 +54,12 @@ public record NodePath(String text) {
         return text.startsWith(directory.below());
     }
 
-    /** Tells whether a name between one of its directories and this node, its own included, begins with an underscore. */
+    /** Returns whether any path segment below the given directory begins with an underscore. */
     boolean isHiddenFrom(NodePath directory) {
         return text.indexOf("/_", directory.text.length()) >= 0;
     }
 
-    /** Returns the directories that lead here, from the root on. */
+    /** Returns the ancestor directories, root first. */
     List<NodePath> ancestors() {
         List<NodePath> ancestors = new ArrayList<>();
         for (int slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1)) {

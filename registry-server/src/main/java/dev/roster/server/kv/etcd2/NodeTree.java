@@ -22,12 +22,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The files and directories of one namespace. May be used by any thread; only {@link #expire} waits. What is known at once is
- * thrown, the rest fails the future: {@link NodeException}, and the refusals of grants, quota and store.
+ * The etcd v2 tree of one namespace. Thread-safe; only {@link #expire} blocks. Failures known at once are thrown,
+ * others fail the future: {@link NodeException}, and those of grants, quota and store.
  */
 public final class NodeTree implements AutoCloseable {
 
-    /** Listings of fewer nodes are made by the thread that asks, which may be an event loop. */
+    /** Smaller listings are built on the calling thread, which may be an event loop. */
     private static final int SHORT_LISTING = 1000;
 
     private final Store store;
@@ -40,7 +40,7 @@ public final class NodeTree implements AutoCloseable {
     private final NodeExpiry expiry;
 
     /**
-     * What was read.
+     * The result of a read.
      *
      * @param listing the node, with its children if it is a directory
      * @param index of the tree at that moment
@@ -48,10 +48,10 @@ public final class NodeTree implements AutoCloseable {
     public record Found(Listing listing, long index) {}
 
     /**
-     * Makes this member's way to a tree.
+     * Opens the tree on this member.
      *
-     * @param id random, to tell this member's writer from those of others
-     * @param executor runs tasks that wait for the store
+     * @param id random; distinguishes this member's writer from others
+     * @param executor runs tasks that block on the store
      */
     public NodeTree(Store store, NamespaceName namespace, KeyQuota quota, Scans scans, long id, InstantSource clock,
             Executor executor,
@@ -70,7 +70,6 @@ public final class NodeTree implements AutoCloseable {
                 .description("Keys and directories of etcd v2 that this member has let expire").register(meters);
     }
 
-    /** Returns the namespace whose tree it is. */
     public NamespaceName namespace() {
         return tree.namespace();
     }
@@ -79,7 +78,7 @@ public final class NodeTree implements AutoCloseable {
      * Reads a node.
      *
      * @param recursive whether a directory comes with all its descendants, and not its children alone
-     * @param linearizable whether all acknowledged changes have to show; otherwise this member's replica answers
+     * @param linearizable whether all acknowledged changes must be visible; otherwise the local replica is read
      */
     public CompletableFuture<Found> get(Caller caller, NodePath path, boolean recursive, boolean linearizable) {
         NodeAccess access = NodeAccess.of(tree, caller, Tree.READ, path);
@@ -103,7 +102,7 @@ public final class NodeTree implements AutoCloseable {
     }
 
     /**
-     * Returns the time to live that the node behind a key was last given, for somebody who was allowed to read that key.
+     * Returns the TTL last given to a key's node. The calling code must have checked read access.
      *
      * @return empty if it has none, or if the key is of another tree or an earlier version
      */
@@ -117,15 +116,16 @@ public final class NodeTree implements AutoCloseable {
         return TreeView.of(keys, view).findEntry(NodeKeys.named(key.key())).map(Node::expiry).map(Node.Expiry::ttl);
     }
 
-    /** Makes a change. The audit log tells of it what the calling thread's context says. */
+    /** Applies a change, audited with the calling thread's context. */
     public CompletableFuture<NodeEvent> change(Caller caller, NodeChange change) {
         return writer.submit(change, NodeAccess.of(tree, caller, Tree.WRITE, change.path()));
     }
 
     /**
-     * Begins a watch, which is to be polled at once. Whoever serves it ends it when the caller's rights end.
+     * Opens a watch, which must be polled at once. The edge must close it when the caller loses access.
      *
-     * @param ready told when there is something to poll; it runs under a lock, and must only hand over to another thread
+     * @param ready called when there is something to poll; runs under a lock, so it must only hand off to another
+     *     thread
      * @throws NodeException if the first index that is wanted has left the window
      */
     public NodeWatch watch(Caller caller, NodeWatch.Scope scope, Runnable ready) {
@@ -142,10 +142,10 @@ public final class NodeTree implements AutoCloseable {
     }
 
     /**
-     * Removes nodes that are due, and waits for that. One thread calls it again and again.
+     * Removes expired nodes and waits for that. Call it periodically from one thread.
      *
      * @param leads whether this member is the leader; others remove nothing
-     * @param term in which it is
+     * @param term the current Raft term
      */
     public void expire(boolean leads, long term) {
         expiry.round(leads, term);

@@ -2,7 +2,7 @@ package dev.roster.server.kv.etcd2;
 
 import java.util.Optional;
 
-/** A running watch. Nothing is queued for it: its reader takes events out of the tree's window when it can send them. */
+/** An open watch. It has no queue: its reader takes events from the tree's window when it can send them. */
 public interface NodeWatch extends AutoCloseable {
 
     /**
@@ -18,9 +18,9 @@ public interface NodeWatch extends AutoCloseable {
     long opened();
 
     /**
-     * Takes the next event. After an empty answer, the watch tells when there is more.
+     * Takes the next event. After an empty result, the watch signals when there is more.
      *
-     * @throws NodeException if events that it has not looked at have left the window
+     * @throws NodeException if unread events have left the window
      */
     Optional<NodeEvent> poll();
 

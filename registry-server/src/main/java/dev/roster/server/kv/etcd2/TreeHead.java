@@ -1,7 +1,7 @@
 package dev.roster.server.kv.etcd2;
 
 /**
- * What every change of the tree rewrites, so that a writer learns by one compare whether another was first.
+ * The tree's header. Every change rewrites it, so one compare detects a concurrent writer.
  *
  * @param index number of changes so far
  * @param oldest index of the oldest event in the window

@@ -29,20 +29,20 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes this member's changes of the tree, in the order in which they came.
+ * Writes this member's changes to the tree in arrival order.
  *
- * <p>Each change takes the next index, so any two conflict. One task therefore carries all that wait out on a {@link Draft}, and
- * commits that if the head is still the one that it read; otherwise it decides them anew, {@linkplain FairWriteLock in its turn}.
- * Refusals, too, are told only after the compare has held, so none rests on a replica that was behind.
+ * <p>Each change takes the next index, so any two conflict. One task therefore applies all waiting changes to a
+ * {@link Draft} and commits it if the head is unchanged; otherwise it re-evaluates them {@linkplain FairWriteLock in
+ * its turn}. Rejections too are reported only after the compare has held, so none is based on a stale replica.
  */
 final class TreeWriter {
 
-    /** Most changes that wait, and most characters in them: they stay when their clients have gone. */
+    /** Queue limits, in changes and characters; changes stay queued after their clients disconnect. */
     static final int MAX_WAITING = 10_000;
 
     private static final int MAX_WAITING_CHARS = 16 << 20;
 
-    /** Most changes of a batch: refused ones take no room in a draft, yet each may quote a value. */
+    /** Maximum batch size: rejected changes take no room in a draft, but each may quote a value. */
     private static final int MAX_BATCH = 128;
 
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -55,7 +55,7 @@ final class TreeWriter {
     private final Executor executor;
     private final Counter conflicts;
 
-    /** Guarded by this, as are the fields below. A change stays in it until it is answered. */
+    /** Guarded by this, as are the fields below. A change stays queued until it completes. */
     private final Deque<Pending> waiting = new ArrayDeque<>();
 
     private long waitingChars;
@@ -115,16 +115,16 @@ final class TreeWriter {
                     fail(MAX_WAITING, new StoreOverloadedException(RETRY));
                 }
             } catch (OutcomeUnknownException e) {
-                // Those that still wait were never proposed. They are told at once, not one timeout after the other.
+                // The queued changes were never proposed. Fail them at once, not one timeout after another.
                 fail(MAX_WAITING, new StoreUnavailableException(RETRY));
             } catch (RuntimeException e) {
-                // The edge of this task: whatever it is, nobody may be left waiting.
+                // Top of the task: on any failure, no caller may be left waiting.
                 fail(MAX_WAITING, e);
             }
         }
     }
 
-    /** Returns false if others were first all the time. */
+    /** Returns false if every attempt lost to another member. */
     private boolean writeBatch() {
         for (int i = 0; i < OptimisticChange.MAX_ATTEMPTS; i++) {
             if (attempt()) {
@@ -137,7 +137,7 @@ final class TreeWriter {
         return false;
     }
 
-    /** Decides and commits one batch; false if another member was first. */
+    /** Evaluates and commits one batch; returns false if another member wrote first. */
     private boolean attempt() {
         ReadView view = line.awaitTurn();
         Draft draft = new Draft(keys, view, quota);
@@ -159,7 +159,7 @@ final class TreeWriter {
             take(answers.size());
             answers.forEach(Runnable::run);
         } catch (StateFullException e) {
-            // Those that wait behind may be the deletions that make room.
+            // Changes further back in the queue may be deletions that free space.
             fail(answers.size(), e);
         } catch (OutcomeUnknownException e) {
             fail(answers.size(), e);

@@ -1,6 +1,6 @@
 /**
- * The tree of files and directories that clients of etcd v2 expect, with an index that counts its changes one by one, times to
- * live, and a window of the last events. {@link dev.roster.server.kv.etcd2.NodeTree} is the way in. It knows no HTTP.
+ * The etcd v2 model: a tree of files and directories with an index that counts each change, TTLs, and a window of
+ * recent events. {@link dev.roster.server.kv.etcd2.NodeTree} is the entry point. Independent of HTTP.
  */
 @NullMarked
 package dev.roster.server.kv.etcd2;

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who asks. Grants are those of the caller, on paths as keys; ACLs look at its address and identities.
+ * The requester. Grants are the caller's, with paths as keys; ACLs match its address and identities.
  *
- * @param isSuper whether ACLs do not hold for it
+ * @param isSuper whether it bypasses ACLs
  */
 public record Access(Caller caller, List<Identity> identities, boolean isSuper) {
 
@@ -25,7 +25,7 @@ public record Access(Caller caller, List<Identity> identities, boolean isSuper) 
         return tree.allows(caller, role, KeyRange.of(Key.of(path)));
     }
 
-    /** Returns a znode if its ACL gives any of some permissions. */
+    /** Returns the znode if its ACL gives any of these permissions. */
     Znode permitted(Optional<Znode> found, int permissions) {
         Znode node = found.orElseThrow(() -> new ZnodeException(Reason.NO_NODE));
         ZnodeException.require(node.acl().allows(this, permissions), Reason.NO_AUTH);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Who may do what with a znode. It narrows what grants allow, and is not inherited. */
+/** The access control list of a znode. It narrows what grants allow, and is not inherited. */
 public record Acl(List<Entry> entries) {
 
     static final int READ = 1;
@@ -23,15 +23,15 @@ public record Acl(List<Entry> entries) {
     static final int DELETE = 8;
     static final int ADMIN = 16;
 
-    /** Everybody may do everything. */
+    /** All permissions for everyone. */
     public static final Acl OPEN = new Acl(List.of(new Entry(READ | WRITE | CREATE | DELETE | ADMIN, Identity.ANYONE)));
 
     static final Acl READ_ONLY = new Acl(List.of(new Entry(READ, Identity.ANYONE)));
 
-    /** Each request passes all entries, and each event carries them. */
+    /** Each request scans all entries, and each event carries them. */
     private static final int MAX_ENTRIES = 64;
 
-    /** Somebody, in the words of a scheme. */
+    /** An id within an authentication scheme. */
     public record Identity(String scheme, String id) {
 
         /** Longest id in an ACL. */
@@ -79,14 +79,14 @@ public record Acl(List<Entry> entries) {
         }
     }
 
-    /** What somebody may do, in bits from the lowest on: read, write, create, delete, admin. */
+    /** An identity's permissions, as bits from the lowest: read, write, create, delete, admin. */
     public record Entry(int permissions, Identity identity) {}
 
     public Acl {
         entries = List.copyOf(entries);
     }
 
-    /** Tells whether somebody has any of some permissions. */
+    /** Returns whether the requester has any of these permissions. */
     boolean allows(Access access, int permissions) {
         for (Entry entry : entries) {
             if ((entry.permissions & permissions) != 0 && entry.identity.includes(access)) {
@@ -96,7 +96,10 @@ public record Acl(List<Entry> entries) {
         return access.isSuper();
     }
 
-    /** Returns it as it is to be stored: checked, without repetitions, and with the writer's identities for the scheme {@code auth}. */
+    /**
+     * Returns the ACL to store: validated, deduplicated, and with scheme {@code auth} expanded to the writer's
+     * identities.
+     */
     Acl settled(Access writer) {
         Set<Entry> settled = new LinkedHashSet<>();
         for (Entry entry : entries) {
@@ -120,7 +123,7 @@ public record Acl(List<Entry> entries) {
                         : entry).toList());
     }
 
-    /** Returns at least the bytes that it is stored in. */
+    /** Returns an upper bound on its stored size. */
     int weight() {
         return stored().stream().mapToInt(entry -> 16 + Paths.bytesOf(entry.identity.id)).sum();
     }

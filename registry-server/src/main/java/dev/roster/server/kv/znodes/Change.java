@@ -3,7 +3,7 @@ package dev.roster.server.kv.znodes;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A step of a write. It is checked when its turn comes. A version of -1 is any; data must not change once it is given. */
+/** A step of a write, validated when it runs. Version -1 matches any. Data buffers must not be modified afterwards. */
 public sealed interface Change {
 
     /** Returns the path as the client gave it. */
@@ -22,6 +22,6 @@ public sealed interface Change {
     /** Replaces the ACL, which has a version of its own. */
     record SetAcl(String path, Acl acl, int version) implements Change {}
 
-    /** Changes nothing, but refuses the write unless the znode has a version. */
+    /** Changes nothing, but fails the write unless the znode has this version. */
     record Check(String path, int version) implements Change {}
 }

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the changes of one write out on a draft. Of several faults it names the one that ZooKeeper names. */
+/** Applies the changes of one write to a draft. Of several errors, it reports the one that ZooKeeper would. */
 record ChangeRun(Draft draft, Tree tree, long session, Access access, Znodes.Vouching vouching, long now) {
 
-    /** Four times what ZooKeeper's command line puts together to delete a subtree. */
+    /** Four times the batch size with which ZooKeeper's CLI deletes a subtree. */
     static final int MAX_CHANGES = 4000;
 
     /** As in ZooKeeper, which has 40 bits for it. */
@@ -98,7 +98,7 @@ record ChangeRun(Draft draft, Tree tree, long session, Access access, Znodes.Vou
 
     private String granted(Role role, String path) {
         require(access.isGranted(tree, role, Paths.checked(path)), Reason.NO_AUTH);
-        // The ACL of what is built in holds for super too.
+        // The ACLs of built-in znodes also apply to the super user.
         require(role == Tree.READ || !access.isSuper() || !Paths.below(path).startsWith("/zookeeper/"), Reason.NO_AUTH);
         return path;
     }

@@ -14,25 +14,25 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Remembers the children of znodes that lose many, as those of locks and queues do. A range passes all deleted keys that are still in the
- * history, so each turn at a busy lock would be slower than the one before. Thread-safe.
+ * Caches the children of znodes with many deletions, such as locks and queues. A range scan passes all deleted keys
+ * still in the history, so a busy lock would get slower with each turn. Thread-safe.
  */
 final class ChildLists {
 
-    /** Deleted children from which on a list is worth keeping. */
+    /** The number of deleted children from which a list is cached. */
     static final int MIN_DELETED = 100;
 
-    /** Most lists, and most memory of each: 16 MiB together. */
+    /** Maximum number of lists, and most memory of each: 16 MiB together. */
     private static final int MAX_LISTS = 128;
     private static final int MAX_LIST_BYTES = 128 * 1024;
 
-    /** Most revisions that are looked at to bring a list up to date, on the thread that asks. */
+    /** Maximum number of revisions replayed on the calling thread to update a list. */
     private static final int MAX_REVISIONS = 500;
 
     private final Store store;
     private final Layout layout;
 
-    /** Guarded by this. The one that was used last is last. */
+    /** Guarded by this. In LRU order, most recent last. */
     private final SequencedMap<String, Known> known = new LinkedHashMap<>();
 
     private record Known(Revision revision, Znode parent, List<String> names) {}
@@ -42,7 +42,7 @@ final class ChildLists {
         this.layout = layout;
     }
 
-    /** Returns the stored children that a view shows, if that needs no range. */
+    /** Returns the stored children in a view, if the cache can supply them without a scan. */
     Optional<List<String>> find(ReadView view, String path, Znode parent) {
         if (!losesMany(parent)) {
             return Optional.empty();

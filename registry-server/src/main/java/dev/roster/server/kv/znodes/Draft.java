@@ -22,14 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The tree as a batch of writes would leave it, and all that was read to decide them. For one thread. */
+/** The tree with a batch of uncommitted writes, and everything read to evaluate them. Not thread-safe. */
 final class Draft {
 
-    /** From here on it takes no further write, so that nearly every batch fits one command. */
+    /** Thresholds beyond which no write is added, so that nearly every batch fits one command. */
     private static final int FULL_KEYS = 800;
     private static final int FULL_BYTES = 256 * 1024;
 
-    /** Most bytes of paths, ACLs and data that one write adds: the journal has to fit a value. */
+    /** Maximum bytes of paths, ACLs and data that one write adds; the journal must fit into one value. */
     private static final int MAX_WRITE_BYTES = Value.MAX_BYTES - 2 * FULL_BYTES;
 
     private final Layout layout;
@@ -40,7 +40,7 @@ final class Draft {
     private Layer open = new Layer();
     private int place;
 
-    /** What writes have done. An empty optional is a deletion. */
+    /** The effects of writes. An empty optional is a deletion. */
     private static final class Layer {
         final Map<String, Optional<Znode>> nodes = new LinkedHashMap<>();
         final Map<Key, Optional<Value>> keys = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class Draft {
         this.quota = quota;
     }
 
-    /** Makes one write under the next zxid. If it throws, nothing of it stays but what it has read. */
+    /** Applies one write under the next zxid. If it throws, only its reads remain. */
     Written write(Function<Draft, List<Written.Step>> changes) {
         open = new Layer();
         Written written = new Written(zxid(), changes.apply(this));
@@ -101,7 +101,7 @@ final class Draft {
     }
 
     void setAcl(String path, Znode before, Znode after) {
-        // Usage leaves ACLs out, but they must not grow where there is no room.
+        // ACLs do not count as usage, but must not grow when the quota is exhausted.
         grow(0, Math.max(0, after.acl().weight() - before.acl().weight()));
         weigh(Paths.bytesOf(path) + after.acl().weight());
         open.nodes.put(path, Optional.of(after));
@@ -156,7 +156,7 @@ final class Draft {
         return isFull(kept) || read.size() >= FULL_KEYS;
     }
 
-    /** Tells whether the write that is being made had better leave the rest to another. */
+    /** Returns whether the current write is large enough that the rest should go into another. */
     boolean isWriteFull() {
         return isFull(open);
     }
@@ -169,7 +169,7 @@ final class Draft {
         return kept.nodes.isEmpty();
     }
 
-    /** Returns what holds as long as all that was read is still so. */
+    /** Returns guards that everything read is unchanged. */
     List<Compare> compares() {
         return read.entrySet().stream()
                 .map(one -> Compare.modifiedAt(one.getKey(),

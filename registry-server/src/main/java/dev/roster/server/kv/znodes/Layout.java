@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the tree of a namespace lies in the store, behind {@code kv/<namespace>/zookeeper}. A path begins with its slash.
+ * The store layout of a namespace's tree, below {@code kv/<namespace>/zookeeper}. A path begins with its slash.
  *
  * <pre>
  * /PATH                   the data as it is; written only when a client writes it
@@ -30,10 +30,10 @@ final class Layout {
 
     static final int VERSION = 1;
 
-    /** The value of a key that says all by being there. */
+    /** The value of a marker key, of which only the existence matters. */
     static final Value MARK = new ValueWriter(VERSION).toValue();
 
-    /** What clients expect to find. Of these only the root can be changed, and is stored from then on. */
+    /** The built-in znodes that clients expect. Only the root can be changed, and is stored from then on. */
     static final Map<String, Znode> BUILT_IN = Map.of(Paths.ROOT, Znode.builtIn(1, Acl.OPEN), "/zookeeper",
             Znode.builtIn(2, Acl.READ_ONLY),
             "/zookeeper/config", Znode.builtIn(0, Acl.READ_ONLY), "/zookeeper/quota", Znode.builtIn(0, Acl.READ_ONLY));

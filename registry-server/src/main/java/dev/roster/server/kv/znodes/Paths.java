@@ -13,7 +13,7 @@ final class Paths {
 
     private Paths() {}
 
-    /** Refuses what ZooKeeper does not take for a path, and one that is too long. */
+    /** Rejects a path that ZooKeeper would reject, or that is too long. */
     static String checked(String path) {
         String closed = path + "/";
         ZnodeException.require(

@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the ephemeral znodes of sessions that have ended, spent containers, and znodes whose time is over. The leader does, but it does
- * no harm if several members do: each znode is judged again in the write that deletes it.
+ * Deletes the ephemeral znodes of ended sessions, emptied containers and expired TTL znodes. Runs on the leader, though
+ * several reapers do no harm: each znode is re-checked in the write that deletes it.
  */
 public final class Reaper {
 
-    /** Most znodes of one write, which then fits one command. A full store takes no larger one. */
+    /** Maximum number of znodes per write, so that it fits one command. A full store accepts no larger write. */
     private static final int MAX_TOGETHER = 200;
 
-    /** Most sessions that are cleared up side by side. */
+    /** Maximum number of sessions cleaned up concurrently. */
     private static final int MAX_SESSIONS = 1000;
 
     private static final Logger log = LoggerFactory.getLogger(Reaper.class);
@@ -36,7 +36,7 @@ public final class Reaper {
     private final ZnodeWriter writer;
     private final InstantSource clock;
 
-    /** For the one thread that calls {@link #reapEphemerals}, as is the revision. */
+    /** Confined to the thread that calls {@link #reapEphemerals}, as is the revision. */
     private final Set<Long> ended = new LinkedHashSet<>();
     private @Nullable Revision followed;
 
@@ -47,7 +47,9 @@ public final class Reaper {
         this.clock = clock;
     }
 
-    /** Does a round if this member leads, and waits for it. The first looks at all ephemeral znodes, later ones at the history. */
+    /**
+     * Runs a blocking round if this member is the leader. The first scans all ephemeral znodes, later ones the history.
+     */
     public void reapEphemerals(boolean leads) {
         Revision since = followed;
         followed = null;
@@ -87,7 +89,7 @@ public final class Reaper {
         }
     }
 
-    /** Deletes the ephemeral znodes of a session whose end this replica shows. For any thread. */
+    /** Deletes the ephemeral znodes of a session that has ended in the local replica. Thread-safe. */
     CompletableFuture<Void> clearUpAfter(long session) {
         KeyRange owned = layout.ephemeralsOf(session);
         List<String> paths = store.view().read(owned, MAX_TOGETHER).keys().stream()
@@ -97,7 +99,7 @@ public final class Reaper {
                 : remove(paths, node -> node.birth().owner() == session).thenCompose(_ -> clearUpAfter(session));
     }
 
-    /** Deletes spent containers and znodes whose time is over, and waits for that. */
+    /** Deletes emptied containers and expired TTL znodes, and waits for that. */
     public void reapIdle() {
         long now = clock.millis();
         try {

@@ -8,7 +8,7 @@ import dev.roster.server.store.Revision;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A session as one connection holds it. The next connection takes it away by writing its key again. Thread-safe. */
+/** A session as owned by one connection. A new connection takes it over by rewriting its key. Thread-safe. */
 public final class Session {
 
     private final long id;
@@ -34,7 +34,7 @@ public final class Session {
         return timeout;
     }
 
-    /** Returns for how long a sign of life needs no renewal: the lease is longer than the timeout by this much. */
+    /** Returns how long heartbeats can skip renewal: the lease exceeds the timeout by this much. */
     public Duration slack() {
         return slack(timeout);
     }
@@ -55,7 +55,7 @@ public final class Session {
         return taken;
     }
 
-    /** Has all writes of this connection refused that are not proposed yet. */
+    /** Rejects all writes of this connection that are not yet proposed. */
     void detach() {
         detached = true;
     }

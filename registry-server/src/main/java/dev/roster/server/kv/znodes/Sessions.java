@@ -33,11 +33,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Begins, resumes, renews and closes sessions. Quotas refuse none, since it takes a session to make room. Thread-safe; never blocks.
+ * Creates, resumes, renews and closes sessions. Quotas do not apply, since freeing space needs a session. Thread-safe
+ * and non-blocking.
  */
 public final class Sessions {
 
-    /** Most living sessions that began at this member: twice its connections, for those that were left without a farewell. */
+    /** Maximum number of live sessions created on this member: twice its connections, to allow for abandoned ones. */
     private static final int MAX_BEGUN = 20_000;
 
     private final Store store;
@@ -47,7 +48,7 @@ public final class Sessions {
     private final Reaper reaper;
     private final Set<LeaseId> begun = ConcurrentHashMap.newKeySet();
 
-    /** What a client shows to resume its session. */
+    /** What a client presents to resume its session. */
     public record Ticket(long id, ByteBuffer password) {
 
         private byte[] hash() {
@@ -69,7 +70,7 @@ public final class Sessions {
         this.reaper = reaper;
     }
 
-    /** Draws a ticket. Nothing is stored before {@link #begin}, so a stranger may have one. */
+    /** Generates a ticket. Nothing is stored before {@link #begin}, so an unauthenticated client may have one. */
     public Ticket draw() {
         return new Ticket(Math.max(1, random.getAsLong() >>> 1),
                 ByteBuffer.allocate(2 * Long.BYTES).putLong(random.getAsLong()).putLong(random.getAsLong()).flip());
@@ -94,10 +95,12 @@ public final class Sessions {
     }
 
     /**
-     * Takes a session away from the connection that had it, and renews it. Afterwards this replica shows all that its client has seen.
+     * Takes a session over from its previous connection and renews it. Afterwards the local replica has everything that
+     * the client has seen.
      *
-     * @return fails with {@code SESSION_EXPIRED} only if a majority knows no such ticket. The ephemeral znodes of an ended session are gone
-     *     by then: its client creates them again at once, and would take the old ones for its own
+     * @return fails with {@code SESSION_EXPIRED} only if a quorum knows no such ticket. An ended session's ephemeral
+     *     znodes are deleted by then, because the client recreates them at once and would mistake the old ones for its
+     *     own
      */
     public CompletableFuture<Session> resume(Ticket ticket) {
         return store.linearizableView().thenCompose(view -> view.find(layout.session(ticket.id))
@@ -109,7 +112,7 @@ public final class Sessions {
         ValueReader record = new ValueReader(stored.value(), Layout.VERSION);
         ZnodeException.require(MessageDigest.isEqual(record.bytes("password"), ticket.hash()), Reason.SESSION_EXPIRED);
         Duration timeout = record.duration("timeout");
-        // A session that ends just now counts as moved, which makes its client ask again.
+        // A session that expires just now is reported as moved, which makes its client retry.
         return renew(stored.lease(), Reason.SESSION_MOVED)
                 .thenCompose(_ -> commit(Txn.when(List.of(Compare.exists(key)), new UpdateKey(key, null, null, false))))
                 .thenApply(result -> {
@@ -118,7 +121,7 @@ public final class Sessions {
                 });
     }
 
-    /** Only znodes in the same view prove that the session has ended. Without them it may be one that is about to begin. */
+    /** Only znodes in the same view prove that the session has ended; without them it may be about to begin. */
     private CompletableFuture<Session> expired(ReadView view, long id) {
         CompletableFuture<Session> refusal = CompletableFuture.failedFuture(new ZnodeException(Reason.SESSION_EXPIRED));
         return view.read(layout.ephemeralsOf(id), 1).keys().isEmpty()
@@ -126,7 +129,6 @@ public final class Sessions {
                 : reaper.clearUpAfter(id).thenCompose(_ -> refusal);
     }
 
-    /** Gives a session its full time again. */
     public CompletableFuture<Void> renew(Session session) {
         return renew(session.lease(), Reason.SESSION_EXPIRED);
     }

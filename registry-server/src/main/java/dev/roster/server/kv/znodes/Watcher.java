@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The watches of one connection. Each is set at exactly the view that is returned for it. Thread-safe. */
+/** The watches of one connection. Each is set at exactly the view that is returned with it. Thread-safe. */
 public final class Watcher {
 
     /** What a watch waits for. The first three fire once. */
@@ -15,7 +15,7 @@ public final class Watcher {
         EXISTS,
         /** Creation, deletion and data. */
         DATA,
-        /** Deletion, and children that come or go. */
+        /** Deletion, and added or removed children. */
         CHILDREN,
         /** All events of a path. */
         PERSISTENT,
@@ -23,13 +23,13 @@ public final class Watcher {
         RECURSIVE
     }
 
-    /** Is called under the lock of all watches, so it only hands on what it is told. */
+    /** Called under the lock of all watches, so it must only hand events off. */
     public interface Listener {
 
         /** Takes events in their order, also those that the client {@linkplain Znodes#maySee may not see}. */
         void fired(ZnodeEvent event);
 
-        /** The session has ended or moved, or events were lost. The connection is to say nothing more. */
+        /** The session ended or moved, or events were lost. The connection must send nothing more. */
         void ended();
     }
 
@@ -50,7 +50,7 @@ public final class Watcher {
         this.listener = listener;
     }
 
-    /** Sets a watch, unless the read that it comes with is refused. */
+    /** Sets a watch, unless the accompanying read fails. */
     public ZnodeView watch(Access access, Mode mode, String path) {
         synchronized (watches) {
             ZnodeView view = znodes.view(access);
@@ -66,12 +66,12 @@ public final class Watcher {
         }
     }
 
-    /** Sets a watch again that the client had at another connection. One that fires once does so now if it has missed its event. */
+    /** Restores a watch from an earlier connection. A one-time watch that missed its event fires now. */
     public void restore(Access access, Mode mode, String path, long seenZxid) {
         synchronized (watches) {
             ZnodeView view = znodes.view(access);
             if (!view.isGranted(path)) {
-                // The client may yet sign in. Until then it hears nothing of the path.
+                // The client may still authenticate. Until then it gets no events for the path.
                 watches.add(this, new Watches.Watch(mode, path));
                 return;
             }
@@ -95,7 +95,7 @@ public final class Watcher {
         };
     }
 
-    /** Refuses unless a path has a watch of one of some modes, and removes these if it is asked to. */
+    /** Fails unless the path has a watch in one of these modes, and optionally removes those watches. */
     public void check(Set<Mode> modes, String path, boolean remove) {
         synchronized (watches) {
             watches.advance();
@@ -108,7 +108,7 @@ public final class Watcher {
         }
     }
 
-    /** Removes all watches. The listener hears no more. */
+    /** Removes all watches. The listener is not called again. */
     public void close() {
         watches.detach(this);
     }

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All watches of this member. Views of the tree come from {@link #advance} alone, which first fires the events up to them. So whoever holds
- * a view has been told of all that it shows. One lock guards all; reading a replica that has not moved takes none.
+ * All watches of this member. Views of the tree come only from {@link #advance}, which first fires the events up to
+ * that view, so no client reads a change before its event. One lock guards all state; reading an unchanged replica
+ * takes no lock.
  */
 final class Watches implements WatchListener {
 
@@ -43,7 +44,7 @@ final class Watches implements WatchListener {
             mode = mode == Mode.EXISTS ? Mode.DATA : mode;
         }
 
-        /** About what it takes, with its entries in the tables. */
+        /** Approximate memory use, including table entries. */
         int bytes() {
             return 300 + 2 * path.length();
         }
@@ -83,7 +84,7 @@ final class Watches implements WatchListener {
         List.copyOf(watcher.set).forEach(watch -> remove(watcher, watch));
     }
 
-    /** One connection gets half of the room at most. */
+    /** One connection gets at most half of the memory budget. */
     synchronized void add(Watcher watcher, Watch watch) {
         if (!watcher.set.contains(watch)) {
             ZnodeException.require(bytes < maxBytes && watcher.bytes < maxBytes / 2, Reason.QUOTA_EXCEEDED);
@@ -138,7 +139,7 @@ final class Watches implements WatchListener {
         }
     }
 
-    /** A connection hears of an event once, however many of its watches it concerns. */
+    /** A connection gets an event once, however many of its watches match. */
     private void fire(ZnodeEvent event) {
         String path = event.path();
         Set<Watcher> concerned = new HashSet<>(watchersOf(Mode.PERSISTENT, path));
@@ -170,7 +171,7 @@ final class Watches implements WatchListener {
         watcher.listener.ended();
     }
 
-    /** Their clients connect again, and say what they have seen. */
+    /** The clients reconnect and report the last zxid they saw. */
     private void endAll() {
         List.copyOf(bySession.values()).forEach(this::end);
     }

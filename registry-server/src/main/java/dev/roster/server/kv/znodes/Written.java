@@ -4,9 +4,9 @@ import dev.roster.server.store.Revision;
 import java.util.List;
 
 /**
- * A write that was made.
+ * A committed write.
  *
- * @param steps what each of its changes has left
+ * @param steps the result of each change
  */
 public record Written(long zxid, List<Step> steps) {
 

@@ -6,7 +6,7 @@ import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
-/** All of a znode but its data. Times are milliseconds since 1970, by the clock of the member that wrote. */
+/** A znode's metadata. Times are epoch milliseconds, by the writing member's clock. */
 public record Znode(Birth birth, Content content, Children children, Acl acl, int aclVersion) {
 
     /** What ends a znode, besides a deletion. */
@@ -22,7 +22,7 @@ public record Znode(Birth birth, Content content, Children children, Acl acl, in
     }
 
     /**
-     * What never changes.
+     * The properties fixed at creation.
      *
      * @param owner the session of an ephemeral znode, else 0
      */
@@ -31,7 +31,7 @@ public record Znode(Birth birth, Content content, Children children, Acl acl, in
     /**
      * The last write of the data.
      *
-     * @param length -1 for null, which clients tell from no bytes
+     * @param length -1 for null, which clients distinguish from empty data
      * @param vouched see {@link Znodes.Vouching}
      */
     public record Content(long zxid, long time, int version, int length, boolean vouched) {}
@@ -70,7 +70,7 @@ public record Znode(Birth birth, Content content, Children children, Acl acl, in
         return new Znode(birth, content, new Children(zxid, children.created, children.count - 1), acl, aclVersion);
     }
 
-    /** Tells whether it is a container, or has a time to live, and is to go. */
+    /** Returns whether it is an emptied container or an expired TTL znode. */
     boolean isSpent(long now) {
         return children.count == 0 && switch (birth.kind) {
             case CONTAINER -> children.created != 0;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What watches are told.
+ * A watch event.
  *
  * @param acl of the znode at that time
  */
@@ -19,7 +19,7 @@ public record ZnodeEvent(long zxid, Type type, String path, Acl acl) {
         CREATED, DELETED, DATA, CHILDREN
     }
 
-    /** Returns at least the bytes that it is stored in. */
+    /** Returns an upper bound on its stored size. */
     public int weight() {
         return 16 + Paths.bytesOf(path) + acl.weight();
     }

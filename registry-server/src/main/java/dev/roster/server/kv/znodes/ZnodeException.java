@@ -1,10 +1,10 @@
 package dev.roster.server.kv.znodes;
 
-/** A request was refused, and nothing was changed. Recipes cause these all the time, so it has no stack trace. */
+/** A request was rejected, and nothing was changed. Recipes cause these routinely, so it has no stack trace. */
 public final class ZnodeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, in ZooKeeper's words. */
+    /** ZooKeeper's error codes. */
     public enum Reason {
         BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_VERSION, NO_CHILDREN_FOR_EPHEMERALS, NODE_EXISTS, NOT_EMPTY, SESSION_EXPIRED, INVALID_ACL, SESSION_MOVED, NO_WATCHER, QUOTA_EXCEEDED
     }
@@ -12,7 +12,6 @@ public final class ZnodeException extends RuntimeException {
     private final Reason reason;
     private final int step;
 
-    /** Makes the exception. */
     public ZnodeException(Reason reason) {
         this(reason, 0);
     }
@@ -33,7 +32,7 @@ public final class ZnodeException extends RuntimeException {
         return reason;
     }
 
-    /** Returns which of several changes was refused, from 0 on. */
+    /** Returns the zero-based index of the rejected change. */
     public int step() {
         return step;
     }

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The tree at one moment, as far as somebody may see it. Refuses with {@link ZnodeException}. Long lists are made on other threads. */
+/**
+ * A snapshot of the tree, restricted to what a requester may see. Fails with {@link ZnodeException}. Long lists are
+ * built on other threads.
+ */
 public final class ZnodeView {
 
     private final Layout layout;
@@ -51,7 +54,7 @@ public final class ZnodeView {
         return access.permitted(leadsToGrant ? layout.find(view, path) : find(path), Acl.READ);
     }
 
-    /** Returns a znode to somebody who may see its ACL. */
+    /** Returns a znode if the requester may see its ACL. */
     public Znode withAcl(String path) {
         return access.permitted(find(path), Acl.READ | Acl.ADMIN);
     }

@@ -27,14 +27,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits this member's writes in the order in which they came, many to a transaction. If another member has changed what they read,
- * they are decided anew. Refusals, too, are told only after the compares have held, so none rests on a replica that was behind.
+ * Commits this member's writes in arrival order, batched into transactions. If another member changed what they read,
+ * they are re-evaluated. Rejections too are reported only after the compares have held, so none is based on a stale
+ * replica.
  *
- * <p>A write that fails in the store {@linkplain Session#detach detaches} its session, so that no later one of that connection is made.
+ * <p>A write that fails in the store {@linkplain Session#detach detaches} its session, so that no later write of that
+ * connection is applied.
  */
 final class ZnodeWriter {
 
-    /** Most writes that wait. Their bytes count at their connections. */
+    /** Maximum number of queued writes. Their bytes are accounted at their connections. */
     private static final int MAX_WAITING = 50_000;
 
     private static final int MAX_BATCH = Zxid.PLACES / 2;
@@ -51,7 +53,7 @@ final class ZnodeWriter {
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private boolean running;
 
-    /** Taken from those that wait, and not answered yet. For the one task that writes. */
+    /** Dequeued but not yet completed. Confined to the writing task. */
     private final Deque<Pending> batch = new ArrayDeque<>();
 
     /** A write with an {@code act} is committed alone, together with its entry of the audit log. */
@@ -84,7 +86,7 @@ final class ZnodeWriter {
                 .register(parts.meters());
     }
 
-    /** @param session null for what the member does by itself */
+    /** @param session null for the member's own writes */
     CompletableFuture<Written> submit(@Nullable Session session, Function<Draft, List<Written.Step>> changes) {
         Pending pending = new Pending(session, changes, session == null ? null : AuditContext.ofChange().orElse(null),
                 new CompletableFuture<>());
@@ -103,7 +105,7 @@ final class ZnodeWriter {
         return pending.result;
     }
 
-    /** Drops the waiting writes of a connection that has closed, whose memory nobody counts any more. */
+    /** Drops the queued writes of a closed connection, whose memory is no longer accounted. */
     void abandon(Session session) {
         List<Pending> dropped = new ArrayList<>();
         synchronized (this) {
@@ -117,7 +119,7 @@ final class ZnodeWriter {
             try {
                 AuditContext.outside(this::writeBatch).forEach(Runnable::run);
             } catch (RuntimeException e) {
-                // The edge of this task: whatever it is, nobody may be left waiting.
+                // Top of the task: on any failure, no caller may be left waiting.
                 batch.forEach(pending -> pending.fail(e));
                 batch.clear();
             }
@@ -136,7 +138,7 @@ final class ZnodeWriter {
         }
     }
 
-    /** Commits the first writes of the batch, and returns what answers them. */
+    /** Commits the first writes of the batch, and returns the actions that complete them. */
     private List<Runnable> writeBatch() {
         for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             ReadView view = awaitTurn(attempt);
@@ -147,7 +149,7 @@ final class ZnodeWriter {
             try {
                 result = commit(draft, view);
             } catch (StateFullException e) {
-                // Nothing was written, and those that wait behind may be the deletions that make room.
+                // Nothing was written, and writes further back may be deletions that free space.
                 return answers.stream().map(_ -> batch.remove()).<Runnable>map(one -> () -> one.refuse(e)).toList();
             }
             if (result.succeeded()) {
@@ -159,7 +161,7 @@ final class ZnodeWriter {
         throw Steps.busy();
     }
 
-    /** The first loss mostly means that the replica was behind, and a place in the line costs a commit. */
+    /** A first conflict mostly means a stale replica, and joining the queue costs a commit. */
     private ReadView awaitTurn(int losses) {
         if (losses < 2) {
             return line.giveWay();
@@ -191,7 +193,7 @@ final class ZnodeWriter {
         }
     }
 
-    /** A write that may go in parts has its entry of the audit log afterwards, as a refused one has. */
+    /** A write that may be split into parts is audited afterwards, like a rejected one. */
     private TxnResult commit(Draft draft, ReadView view) {
         List<Operation> operations = draft.operations();
         line.leave(view).ifPresent(operations::add);

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/** The tree of znodes of a namespace, at one member. Thread-safe; never blocks. */
+/** The znode tree of a namespace on one member. Thread-safe and non-blocking. */
 public final class Znodes {
 
     private final Parts parts;
@@ -29,27 +29,30 @@ public final class Znodes {
     private final Sessions sessions;
 
     /**
-     * What it stands on.
+     * The dependencies.
      *
-     * @param random gives passwords, so nobody must be able to guess it
-     * @param executor its tasks wait for the store
+     * @param random generates session passwords, so it must be unpredictable
+     * @param executor runs tasks that block on the store
      */
     public record Parts(Store store, KeyQuota quota, KeyLeases leases, Scans scans, LongSupplier random,
             InstantSource clock, Executor executor,
             MeterRegistry meters) {}
 
-    /** Judges who writes the data of a znode, for those who act on that data later, when the writer is no longer known. */
+    /**
+     * Decides at write time whether a znode's writer is trusted, for code that acts on the data later, when the writer
+     * is unknown.
+     */
     @FunctionalInterface
     public interface Vouching {
 
-        /** Is asked at each write, so it is cheap; it never throws. */
+        /** Called on every write, so it must be cheap and must not throw. */
         boolean vouches(Caller writer, String path);
     }
 
     /** The size of the tree, and the sessions and watches at this member. */
     public record Census(long nodes, long bytes, long ephemerals, int sessions, int watches) {}
 
-    /** @param watchBytes most memory of all watches */
+    /** Opens the tree. */
     public Znodes(NamespaceName namespace, Parts parts, Vouching vouching, long watchBytes) {
         this.parts = parts;
         this.layout = new Layout(namespace);
@@ -74,25 +77,25 @@ public final class Znodes {
         return reaper;
     }
 
-    /** Returns the tree as this member has it. All watches have fired for what it shows. */
+    /** Returns the tree in the local replica. All watches have fired for what it shows. */
     public ZnodeView view(Access access) {
         return new ZnodeView(layout, watches.advance(), access, parts.scans, lists);
     }
 
-    /** Fires the watches for all that this member has, and returns the zxid of that. Has to be called before the history is cut. */
+    /** Fires all pending watch events and returns the zxid reached. Must be called before the history is compacted. */
     public long advance() {
         return Zxid.endOf(watches.advance().revision());
     }
 
-    /** Completes when this member has all that was acknowledged to anybody before. */
+    /** Completes when this member has all writes acknowledged before the call. */
     public CompletableFuture<?> sync() {
         return parts.store.linearizableView();
     }
 
     /**
-     * Makes all of some changes or none, after the earlier writes of the session. Watches have fired for them when it completes.
+     * Applies changes atomically, after the session's earlier writes. Their watches have fired when it completes.
      *
-     * @return fails with {@link ZnodeException} if it was refused; after any other failure the session has to be resumed
+     * @return fails with {@link ZnodeException} if it was rejected; after any other failure the session must be resumed
      */
     public CompletableFuture<Written> write(Session session, Access access, List<Change> changes) {
         layout.tree.requireSomewhere(access.caller(), Tree.WRITE);
@@ -108,19 +111,19 @@ public final class Znodes {
         writer.abandon(session);
     }
 
-    /** Returns the place for the watches of a connection, which is to close it. */
+    /** Creates the watcher of a connection, which must close it. */
     public Watcher watcher(Session session, Watcher.Listener listener) {
         Watcher watcher = new Watcher(this, watches, session, listener);
         watches.attach(watcher);
         return watcher;
     }
 
-    /** Tells whether grants and ACL let somebody hear of an event. */
+    /** Returns whether grants and ACL allow a requester to receive an event. */
     public boolean maySee(Access access, ZnodeEvent event) {
         return access.isGranted(layout.tree, Tree.READ, event.path()) && event.acl().allows(access, Acl.READ);
     }
 
-    /** Tells what {@link Vouching} has said of the last writer of a znode's data; false if there is no such znode. */
+    /** Returns the {@link Vouching} result for the last writer of a znode's data; false if there is no such znode. */
     public boolean isVouched(ReadView view, String path) {
         return layout.find(view, path).filter(node -> node.content().vouched()).isPresent();
     }

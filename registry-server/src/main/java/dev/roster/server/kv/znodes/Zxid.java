@@ -3,12 +3,12 @@ package dev.roster.server.kv.znodes;
 import dev.roster.server.store.Revision;
 
 /**
- * Numbers changes: the revision of the store, and in the low bits the place in its transaction. That revision is not known while the
- * transaction is made, so its own zxids are written as negative places, and resolved when they are read.
+ * A zxid is the store revision, with the position in its transaction in the low bits. The revision is unknown while a
+ * transaction is built, so its own zxids are written as negative positions and resolved on read.
  */
 final class Zxid {
 
-    /** Places in a revision. The last is no change's: it stands for the whole revision. */
+    /** Positions per revision. The last is reserved to stand for the whole revision. */
     static final int PLACES = 1024;
 
     private Zxid() {}

@@ -1,6 +1,6 @@
 /**
- * The tree and the sessions of ZooKeeper's clients. A member works out many changes on a {@code Draft}, and commits them with a journal of
- * their events if what it has read is still so. Reads and watches use its own replica. It knows no wire format.
+ * ZooKeeper's tree and sessions. A member batches changes on a {@code Draft} and commits them, with a journal of their
+ * events, if what it read is unchanged. Reads and watches use the local replica. Independent of the wire format.
  */
 @NullMarked
 package dev.roster.server.kv.znodes;
