@@ -36,7 +36,7 @@ public final class FairWriteLock {
     private final KeyRange line;
     private final Key own;
 
-    /** Creates the lock. */
+    /** Creates the lock; {@code line} is the key prefix of the queue, with one key per waiting member. */
     public FairWriteLock(Store store, KeyRange line, long writer) {
         this.store = store;
         this.line = line;

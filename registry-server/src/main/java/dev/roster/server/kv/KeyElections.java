@@ -47,7 +47,7 @@ public final class KeyElections {
     /** The key of a candidate, and a revision at which it was the oldest. */
     public record Won(KeyValue key, Revision revision) {}
 
-    /** Creates the service. */
+    /** Creates the service; {@code executor} runs the candidates' checks for their turn. */
     public KeyElections(Store store, Keys keys, KeyLeases leases, KeyWatches watches, Executor executor) {
         this.store = store;
         this.keys = keys;

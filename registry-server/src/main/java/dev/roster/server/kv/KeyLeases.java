@@ -39,7 +39,7 @@ public final class KeyLeases {
     /** A granted lease and the store revision at that time. */
     public record Granted(LeaseId id, Duration ttl, Revision revision) {}
 
-    /** Creates the service. */
+    /** Creates the service; {@code random} generates lease ids. */
     public KeyLeases(Store store, KeyQuota quota, Scans scans, LongSupplier random) {
         this.store = store;
         this.quota = quota;

@@ -32,7 +32,7 @@ public final class KeyWatches {
     private final Map<String, Integer> byCaller = new ConcurrentHashMap<>();
     private final AtomicInteger candidates = new AtomicInteger();
 
-    /** Creates the service. */
+    /** Creates the service, which allows at most {@code most} open watches. */
     public KeyWatches(Store store, Reauthorization reauthorization, InstantSource clock, int most,
             MeterRegistry meters) {
         this.store = store;

@@ -19,7 +19,7 @@ public final class Scans {
 
     private final Executor executor;
 
-    /** Creates the dispatcher. */
+    /** Creates the dispatcher; {@code executor} has a bounded queue, and a rejection is reported as overload. */
     public Scans(Executor executor) {
         this.executor = executor;
     }

@@ -55,7 +55,7 @@ public final class EntrySessions {
     private final Scans scans;
     private final LongSupplier random;
 
-    /** Creates the service. */
+    /** Creates the service; {@code random} generates session ids. */
     public EntrySessions(Store store, NamespaceName namespace, KeyQuota quota, KeyLeases leases, Scans scans,
             LongSupplier random) {
         this.store = store;

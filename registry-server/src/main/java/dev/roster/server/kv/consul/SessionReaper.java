@@ -51,7 +51,7 @@ public final class SessionReaper {
     private final SequencedSet<String> checked = new LinkedHashSet<>();
     private @Nullable Revision followed;
 
-    /** Creates the reaper. */
+    /** Creates the reaper; {@code healthy} tests whether a check (by node and id) exists and is not critical. */
     public SessionReaper(Store store, EntrySessions sessions, BiPredicate<String, String> healthy, Executor threads,
             MeterRegistry meters) {
         this.store = store;

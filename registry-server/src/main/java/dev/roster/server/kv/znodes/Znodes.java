@@ -52,7 +52,7 @@ public final class Znodes {
     /** The size of the tree, and the sessions and watches at this member. */
     public record Census(long nodes, long bytes, long ephemerals, int sessions, int watches) {}
 
-    /** Opens the tree. */
+    /** Opens the tree; {@code watchBytes} is the memory budget of all watches. */
     public Znodes(NamespaceName namespace, Parts parts, Vouching vouching, long watchBytes) {
         this.parts = parts;
         this.layout = new Layout(namespace);
