@@ -2,9 +2,9 @@ package dev.roster.server.agent;
 
 import java.util.List;
 
-/** A part of the agent that may be unable to do its work, and goes on trying. */
+/** A component of the agent that can fail and keeps retrying. */
 @FunctionalInterface
 public interface FailureSource {
-    /** Returns what is wrong now, each in words for the operator. Any thread may ask. */
+    /** Returns the current problems as messages for the operator. Thread-safe. */
     List<String> troubles();
 }

@@ -6,7 +6,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The JSON of the API as a client reads it: fields that a newer server adds are passed over. */
+/** The API's JSON mapping for clients; ignores fields that a newer server adds. */
 public final class Wire {
     /** Thread-safe. */
     public static final JsonMapper JSON = JsonMapper.builder()

@@ -1,6 +1,6 @@
 /**
- * The agent: a process on each host that speaks to the servers by their API, as any client does. It has no store and decides no
- * rights (decision 28). This package has what its parts share; {@code boot.AgentProgram} puts them together.
+ * The agent: a per-host process that uses the servers' API like any client. It has no store and makes no access
+ * decisions (decision 28). This package holds shared types; {@code boot.AgentProgram} wires the parts.
  */
 @NullMarked
 package dev.roster.server.agent;

@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last answers of the servers. All are in memory, sealed; {@link #flush} brings the disk up to date. When it is full, the holder that
- * has most loses its oldest answer, so that one caller cannot push out those of the others. Thread-safe.
+ * Caches the latest server responses, encrypted in memory; {@link #flush} writes them to disk. When it is full, the
+ * token with the most data loses its oldest entry, so that one caller cannot evict the others. Thread-safe.
  */
 public final class AnswerCache implements FailureSource, AutoCloseable {
-    /** What an answer counts beyond its bytes: a block of the disk. It also bounds the number of files. */
+    /** Overhead counted per entry: one disk block. It also bounds the number of files. */
     static final int ENTRY_BYTES = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(AnswerCache.class);
@@ -54,27 +54,27 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
     private long bytes;
 
     /**
-     * How much is kept.
+     * The limits of the cache.
      *
-     * @param maxAge how long after a server has last confirmed an answer
+     * @param maxAge how long an entry is kept after a server last confirmed it
      */
     public record Limits(long maxBytes, Duration maxAge) {
-        /** Returns the size of the largest answer that is kept. */
+        /** Returns the size of the largest cacheable response. */
         public int maxAnswerBytes() {
             return Math.clamp(maxBytes / 4, 0, Integer.MAX_VALUE);
         }
     }
 
     /**
-     * An answer.
+     * A cached response.
      *
-     * @param age since a server has last confirmed it
+     * @param age the time since a server last confirmed it
      */
     public record Kept(ByteBuffer content, Duration age) {}
 
     private record Name(String holder, String slot) {}
 
-    /** The answers of one holder, the one that was confirmed longest ago first. */
+    /** The entries of one token, least recently confirmed first. */
     private static final class Shelf {
         private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         private TokenInfo terms = TokenInfo.UNKNOWN;
@@ -86,7 +86,7 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         private long revision;
         private Instant confirmedAt;
 
-        /** The time of its file; null while that lacks these bytes. */
+        /** The timestamp of its file; null until these bytes are on disk. */
         private @Nullable Instant onDisk;
 
         Entry(byte[] sealed, long revision, Instant confirmedAt) {
@@ -97,9 +97,9 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Reads what an earlier run has left.
+     * Loads the entries of an earlier run.
      *
-     * @param random a secure one, for nonces
+     * @param random a secure generator, for nonces
      */
     public AnswerCache(Path directory, Limits limits, InstantSource clock, RandomGenerator random, MeterRegistry meters)
             throws IOException {
@@ -127,7 +127,6 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         add(stored.holder(), stored.slot(), entry);
     }
 
-    /** Returns how much is kept. */
     public Limits limits() {
         return limits;
     }
@@ -136,23 +135,23 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         return bytes;
     }
 
-    /** Tells whether there is an answer, without decrypting it. */
+    /** Returns whether an entry exists, without decrypting it. */
     public synchronized boolean has(Slot slot) {
         return entry(slot) != null;
     }
 
-    /** Returns how many bytes {@link #find} would make, 0 if there is no answer. */
+    /** Returns how many bytes {@link #find} would allocate, 0 if there is no entry. */
     public synchronized int sizeOf(Slot slot) {
         Entry entry = entry(slot);
         return entry == null ? 0 : entry.sealed.length;
     }
 
-    /** Tells whether a holder has any answer. */
+    /** Returns whether a token has any entry. */
     public synchronized boolean has(TokenIdentity holder) {
         return shelves.containsKey(holder.id());
     }
 
-    /** Returns an answer, unless it is too old or its token has ended. */
+    /** Returns an entry, unless it is too old or its token has expired. */
     public synchronized Optional<Kept> find(Slot slot) {
         Entry entry = entry(slot);
         if (entry == null) {
@@ -163,9 +162,9 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Keeps an answer in place of the one before.
+     * Stores or replaces an entry.
      *
-     * @param revision up to which a stream has told it; 0 if no stream has
+     * @param revision the stream revision that it reflects; 0 if it is not from a stream
      */
     public synchronized void put(Slot slot, byte[] content, long revision) {
         if (content.length > limits.maxAnswerBytes()) {
@@ -177,7 +176,7 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         }
     }
 
-    /** Notes that an answer still holds; tells whether there is one. */
+    /** Marks an entry as still current; returns whether it exists. */
     public synchronized boolean confirm(Slot slot) {
         Entry entry = entry(slot);
         Shelf shelf = shelves.get(slot.holder().id());
@@ -190,10 +189,10 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Takes an answer from one revision of a stream to the next. Another stream may have done so already. An answer that has missed
-     * something stays as it is, and ages.
+     * Advances an entry from one stream revision to the next, unless another stream already has. An entry that missed a
+     * change is left to age.
      *
-     * @param change what the step does to it, null if nothing
+     * @param change the update to apply, null if none
      */
     public synchronized void advance(Slot slot, long from, long to, @Nullable UnaryOperator<byte[]> change) {
         Entry entry = entry(slot);
@@ -208,12 +207,11 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         }
     }
 
-    /** Drops an answer. */
     public synchronized void remove(Slot slot) {
         remove(slot.holder().id(), slot.id());
     }
 
-    /** Drops all answers of a holder. */
+    /** Drops all entries of a token. */
     public synchronized void forget(TokenIdentity holder) {
         Shelf shelf = shelves.get(holder.id());
         if (shelf != null) {
@@ -221,13 +219,13 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         }
     }
 
-    /** Returns what was said of a holder's token. It is kept as long as the holder has answers. */
+    /** Returns what the servers reported about a token. It is kept as long as the token has entries. */
     public synchronized TokenInfo terms(TokenIdentity holder) {
         Shelf shelf = shelves.get(holder.id());
         return shelf == null ? TokenInfo.UNKNOWN : shelf.terms;
     }
 
-    /** Notes what the servers say of a holder's token. */
+    /** Records what the servers report about a token. */
     public synchronized void setTerms(TokenIdentity holder, TokenInfo terms) {
         Shelf shelf = shelves.get(holder.id());
         if (shelf != null && !shelf.terms.equals(terms)) {
@@ -289,7 +287,10 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         return (long) ENTRY_BYTES + entry.sealed.length;
     }
 
-    /** Drops what is over, and writes what has changed. A disk that fails is a {@linkplain #troubles trouble}; memory serves on. */
+    /**
+     * Drops expired entries and writes changed ones. A disk failure is {@linkplain #troubles reported}, and the cache
+     * keeps serving from memory.
+     */
     public void flush() {
         synchronized (flushing) {
             List<Stored> changed = new ArrayList<>();
@@ -335,7 +336,7 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         return gone;
     }
 
-    /** Has everything written again. Of the deletions, as many are tried again as there can be files. */
+    /** Marks all entries for rewriting, and retries deletions up to the maximum number of files. */
     private synchronized void doubtDisk(List<Name> gone) {
         gone.stream().limit(limits.maxBytes() / ENTRY_BYTES).forEach(removed::add);
         shelves.values().forEach(shelf -> shelf.entries.values().forEach(entry -> entry.onDisk = null));

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The cache on disk: a file for each answer, with the {@link TokenInfo} of its token and the sealed bytes. The time of the file says when a server
- * last confirmed it. Nothing is synced, since a torn file fails to decrypt and is dropped. For one thread at a time.
+ * The cache on disk: one file per entry, with its {@link TokenInfo} and the encrypted bytes. The file's timestamp is
+ * when a server last confirmed it. Nothing is synced, since a torn file fails to decrypt and is dropped. Not
+ * thread-safe.
  */
 final class CacheFiles {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{32})-([0-9a-f]{32})");
@@ -25,10 +26,10 @@ final class CacheFiles {
 
     private final Path directory;
 
-    /** An answer as it is on disk. */
+    /** An entry as stored on disk. */
     record Stored(String holder, String slot, TokenInfo terms, ByteBuffer sealed, Instant confirmedAt) {}
 
-    /** Makes the directory, and closes it to other users. */
+    /** Creates the directory, accessible only to its owner. */
     CacheFiles(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
         PosixFileAttributeView posix = Files.getFileAttributeView(directory, PosixFileAttributeView.class);
@@ -37,7 +38,7 @@ final class CacheFiles {
         }
     }
 
-    /** Reads all answers, and deletes those that cannot be one or are too large. */
+    /** Reads all entries, and deletes files that are too short or too large. */
     void readAll(long maxBytes, Consumer<Stored> reader) throws IOException {
         List<Path> all;
         try (Stream<Path> listed = Files.list(directory)) {
@@ -70,7 +71,7 @@ final class CacheFiles {
         Files.move(next, file(answer.holder, answer.slot), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Notes only that an answer still holds. */
+    /** Updates only the confirmation time. */
     void touch(Stored answer) throws IOException {
         Files.setLastModifiedTime(file(answer.holder, answer.slot), FileTime.from(answer.confirmedAt));
     }

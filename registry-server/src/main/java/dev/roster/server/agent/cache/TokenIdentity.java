@@ -12,8 +12,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Whoever shows one token. Its name in the cache, the names of its answers and the key that encrypts them (AES-256-GCM) all follow from the
- * token by HMAC-SHA-256. A token is too long to be guessed, so nothing is stretched; a password must never be given here. Immutable.
+ * The cache identity of a token. Its id, the names of its entries and their encryption key (AES-256-GCM) are all
+ * derived from the token by HMAC-SHA-256. Tokens cannot be guessed, so there is no key stretching; never pass a
+ * password. Immutable.
  */
 public final class TokenIdentity {
     private static final int ID_BYTES = 16;
@@ -25,13 +26,13 @@ public final class TokenIdentity {
     private final String id;
 
     /**
-     * The place of one answer.
+     * The cache key of one response.
      *
-     * @param id says nothing to whoever lacks the token
+     * @param id reveals nothing without the token
      */
     public record Slot(TokenIdentity holder, String id) {}
 
-    /** @param authorization the header with the token; empty for callers of servers without security, whose answers anybody can read */
+    /** Takes the Authorization header; it is empty if security is disabled, and then any user can read the entries. */
     public TokenIdentity(String authorization) {
         secret = new SecretKeySpec(("roster-agent:" + authorization).getBytes(StandardCharsets.UTF_8), "HmacSHA256");
         key = new SecretKeySpec(derive("key"), "AES");
@@ -43,7 +44,7 @@ public final class TokenIdentity {
         return id;
     }
 
-    /** Returns the place of the answer to a question. */
+    /** Returns the cache key for a request. */
     public Slot slot(String question) {
         return new Slot(this, name("slot:" + question));
     }
@@ -59,7 +60,7 @@ public final class TokenIdentity {
         }
     }
 
-    /** Returns what was sealed for this slot, empty if the bytes are damaged or those of another. */
+    /** Decrypts an entry; empty if it is corrupt or belongs to another slot. */
     Optional<byte[]> open(String slot, byte[] sealed) {
         if (sealed.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             return Optional.empty();

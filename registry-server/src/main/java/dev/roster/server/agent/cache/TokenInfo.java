@@ -3,13 +3,13 @@ package dev.roster.server.agent.cache;
 import java.time.Instant;
 
 /**
- * What the servers have said of a token.
+ * What the servers reported about a token.
  *
  * @param rights a digest of its rights; 0 while they are not known
- * @param endMillis when it ends, since 1970
+ * @param endMillis its expiry, in epoch milliseconds
  */
 public record TokenInfo(long rights, long endMillis) {
-    /** Of a token that the servers have not been asked about. */
+    /** For a token that has not been checked yet. */
     public static final TokenInfo UNKNOWN = new TokenInfo(0, Long.MAX_VALUE);
 
     boolean haveEnded(Instant now) {

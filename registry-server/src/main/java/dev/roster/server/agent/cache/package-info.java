@@ -1,6 +1,4 @@
-/**
- * Keeps answers of the servers, each for the token that was given it: bounded, encrypted, and across restarts. Knows no HTTP.
- */
+/** Caches server responses per token: bounded, encrypted and persistent across restarts. Independent of HTTP. */
 @NullMarked
 package dev.roster.server.agent.cache;
 

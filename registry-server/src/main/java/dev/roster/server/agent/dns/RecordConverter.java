@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what the API tells into the registry's own records, as far as DNS reads them. Status and weight are those that count. */
+/** Converts API responses to registry records, with the fields that DNS needs and the effective status and weight. */
 final class RecordConverter {
     private RecordConverter() {}
 

@@ -40,14 +40,15 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 /**
- * Follows all services of a namespace that DNS may tell of, so that in an outage it also has those that nobody has asked for yet. A stream
- * names its services, so {@link #look} finds new ones by listing. Thread-safe; {@link #snapshot} never waits.
+ * Mirrors all services of a namespace that DNS may serve, so that an outage does not affect even those never queried. A
+ * stream must name its services, so {@link #look} finds new ones by listing. Thread-safe; {@link #snapshot} never
+ * blocks.
  */
 public final class ServiceMirror implements FailureSource, AutoCloseable {
     /** How often {@link #look} is to be called. */
     public static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
-    /** Looks for which a service that has gone is still followed: its next instance is then known at once. */
+    /** Number of polls for which a removed service stays watched, so that its next instance is seen at once. */
     private static final int LINGER = 150;
 
     private static final Logger log = LoggerFactory.getLogger(ServiceMirror.class);
@@ -76,11 +77,11 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Begins with what the cache has.
+     * Starts from the cached state.
      *
-     * @param client for the namespace; its stream is the mirror's alone, and it is closed with it
-     * @param asker whom DNS answers
-     * @param holders gives the holder of the client's token
+     * @param client a client for the namespace, used only by the mirror and closed with it
+     * @param asker the caller whose rights DNS uses
+     * @param holders supplies the identity of the client's token
      */
     public ServiceMirror(RosterClient client, Caller asker, AnswerCache cache, Supplier<TokenIdentity> holders,
             InstantSource clock,
@@ -119,7 +120,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
         return Wire.JSON.readValue(new ByteBufferBackedInputStream(kept.content()), type);
     }
 
-    /** @param service empty for the list of names */
+    /** Returns the slot of a service; an empty name gives that of the name list. */
     private Slot slot(String service) {
         return holder.slot(namespace.value() + "/" + service);
     }
@@ -127,7 +128,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
     /**
      * Returns the services.
      *
-     * @throws IllegalStateException while they are not known, or older than the cache keeps answers
+     * @throws IllegalStateException if they are not known yet, or older than the cache's maximum age
      */
     public RegistrySnapshot snapshot() {
         if (!complete) {
@@ -139,11 +140,11 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
         return copy.snapshot(asker);
     }
 
-    /** Asks which services there are, follows the new ones, and saves what has changed. For one thread. */
+    /** Lists the services, watches new ones, and saves changes. Call it from one thread. */
     public void look() {
         try {
             Set<String> names = list();
-            // The stream is refused as a whole if it names a service that the token may no longer read.
+            // The whole stream is denied if it names a service that the token may no longer read.
             adjust(names, client.watch().status().failure() instanceof RosterRejectedException);
             say(names.size() > WatchOperations.MAX_TARGETS
                     ? "DNS follows only " + WatchOperations.MAX_TARGETS
@@ -239,7 +240,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
         cache.forget(holder);
     }
 
-    /** What the cache lacks, as after a renewal of the token, is saved anew. */
+    /** Marks entries missing from the cache, as after a token renewal, to be saved again. */
     private void confirm() {
         TokenIdentity now = holders.get();
         if (!now.id().equals(holder.id())) {

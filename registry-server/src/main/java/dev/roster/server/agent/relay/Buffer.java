@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.Semaphore;
 
-/** Bytes that count against the memory that all requests share, until it is cleared or closed. For one thread. */
+/** A buffer that counts against the memory budget of all requests until it is cleared or closed. Not thread-safe. */
 final class Buffer implements AutoCloseable {
     static final int PIECE_BYTES = 16 * 1024;
 
@@ -14,13 +14,13 @@ final class Buffer implements AutoCloseable {
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private int counted;
 
-    /** @param room has a permit for each byte */
+    /** @param room the shared budget, with one permit per byte */
     Buffer(Semaphore room, int maxBytes) {
         this.room = room;
         this.maxBytes = maxBytes;
     }
 
-    /** Adds a piece in any case; tells whether there was room for it. If not, nothing more may be added. */
+    /** Always appends; returns whether the bytes were within the limits. If not, nothing more may be added. */
     boolean add(byte[] piece, int offset, int length) {
         bytes.write(piece, offset, length);
         boolean fits = !isTooLarge() && room.tryAcquire(length);
@@ -28,7 +28,7 @@ final class Buffer implements AutoCloseable {
         return fits;
     }
 
-    /** Reads while there is room; tells whether it has come to the end. */
+    /** Reads while there is room; returns whether it reached the end. */
     boolean fill(InputStream source) throws IOException {
         byte[] piece = new byte[PIECE_BYTES];
         for (int count = source.read(piece); count >= 0; count = source.read(piece)) {
@@ -39,7 +39,7 @@ final class Buffer implements AutoCloseable {
         return true;
     }
 
-    /** Counts bytes that are held elsewhere, such as an answer from the cache. More than its most counts as that. */
+    /** Reserves budget for bytes held elsewhere, such as a cached response, capped at this buffer's maximum. */
     void reserve(long length) throws RelayError {
         int permits = Math.clamp(length, 0, maxBytes);
         if (!room.tryAcquire(permits)) {
@@ -57,7 +57,7 @@ final class Buffer implements AutoCloseable {
         return bytes.size() > maxBytes;
     }
 
-    /** Returns the bytes, which go on counting. */
+    /** Returns the bytes, which still count against the budget. */
     byte[] toArray() {
         return bytes.toByteArray();
     }

@@ -29,8 +29,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The tokens that have answers in the cache. The servers are asked now and then whether each still holds, so that a token that was revoked,
- * or has lost rights, finds nothing in the next outage. Tokens stay in memory for that, and only there. Thread-safe.
+ * The tokens that have cache entries. Each is re-validated with the servers periodically, so that a token that was
+ * revoked or lost rights finds nothing in the next outage. The tokens are kept for this, in memory only. Thread-safe.
  */
 public final class Callers {
     static final Duration CHECK_EVERY = Duration.ofSeconds(30);
@@ -46,7 +46,7 @@ public final class Callers {
     private final AnswerCache cache;
     private final InstantSource clock;
 
-    /** By the id of the holder. Each has answers or streams, which bounds them. */
+    /** By token identity. Each has cache entries or streams, which bounds their number. */
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     private static final class Known {
@@ -61,14 +61,14 @@ public final class Callers {
         }
     }
 
-    /** Makes it; somebody has to call {@link #check}. */
+    /** Creates the registry of tokens; the owner must call {@link #check} periodically. */
     public Callers(Servers servers, AnswerCache cache, InstantSource clock) {
         this.servers = servers;
         this.cache = cache;
         this.clock = clock;
     }
 
-    /** Returns whose answers a request gets from the cache; empty for a password, which the cache would help to guess. */
+    /** Returns a request's cache identity; empty for a password, which cache files would expose to guessing. */
     static Optional<TokenIdentity> holderOf(UpstreamRequest request) {
         String authorization = request.authorization();
         return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
@@ -76,14 +76,17 @@ public final class Callers {
                 : Optional.empty();
     }
 
-    /** Has a token checked from now on, if it has answers. */
+    /** Starts re-validating a token, if it has cache entries. */
     void remember(TokenIdentity holder, UpstreamRequest request) {
         if (cache.has(holder)) {
             known.computeIfAbsent(holder.id(), _ -> new Known(holder, request.authorization()));
         }
     }
 
-    /** Has a stream closed if the answers of its holder are dropped, so that it is resumed and fills the cache anew. Returns the undoing. */
+    /**
+     * Closes the stream when its token's entries are dropped, so that it resumes and refills the cache. Returns the
+     * action that detaches it.
+     */
     Runnable attach(TokenIdentity holder, UpstreamRequest request, Closeable stream) {
         Known caller = known.compute(holder.id(), (_, before) -> {
             Known now = before == null ? new Known(holder, request.authorization()) : before;
@@ -93,7 +96,7 @@ public final class Callers {
         return () -> caller.streams.remove(stream);
     }
 
-    /** Drops all answers of a holder. */
+    /** Drops all entries of a token. */
     void forget(TokenIdentity holder) {
         cache.forget(holder);
         Known caller = known.remove(holder.id());
@@ -102,7 +105,7 @@ public final class Callers {
         }
     }
 
-    /** Asks about the tokens whose time has come. For one thread. */
+    /** Re-validates the tokens that are due. Call it from one thread. */
     public void check() {
         known.keySet().forEach(id -> known.computeIfPresent(id,
                 (_, caller) -> cache.has(caller.holder) || !caller.streams.isEmpty() ? caller : null));
@@ -140,7 +143,10 @@ public final class Callers {
         }
     }
 
-    /** A provider's token says when it ends, and the servers have just accepted it. Roster's own are listed, under their SHA-256. */
+    /**
+     * Reads the expiry from a provider's JWT, which the servers just accepted, or finds Roster's own token in the token
+     * list by its SHA-256.
+     */
     private long endMillis(String authorization) throws RelayError, IOException {
         if (authorization.isEmpty()) {
             return Long.MAX_VALUE;

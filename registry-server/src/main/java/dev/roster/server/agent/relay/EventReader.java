@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /**
- * Reads the events of a stream from the pieces that pass through. The servers write the data of an event on one line, after its name. After
- * an event that it cannot read it is done, and the stream passes on without it. For one thread.
+ * Parses events from the chunks of a relayed stream. Servers write an event's data on one line, after its name. After
+ * an unreadable event it stops parsing, and the stream is still relayed. Not thread-safe.
  */
 final class EventReader implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 32 << 20;

@@ -26,19 +26,22 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
-/** A request to the agent and its answer. Writing waits for the caller. For one thread. */
+/** A request to the agent and its response. Writes block on the client. Not thread-safe. */
 final class Exchange {
-    /** Of one connection (RFC 9110, section 7.6.1), or set anew for the next. */
+    /** Hop-by-hop headers (RFC 9110, section 7.6.1), and those that are set again for the next hop. */
     private static final Set<String> OF_THE_HOP = Set.of("connection", "keep-alive", "te", "trailer",
             "transfer-encoding", "upgrade",
             "content-length", "date");
 
-    /** Without {@code Accept-Encoding} the agent can read the answers. A server may believe the agent where a request comes from. */
+    /**
+     * Dropping {@code Accept-Encoding} keeps responses readable. Forwarding headers are dropped because a server may
+     * trust the agent.
+     */
     private static final Pattern NOT_PASSED = Pattern
             .compile(
                     "host|expect|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
 
-    /** What curl leaves as it is, and a URI cannot have. */
+    /** Characters that curl leaves unescaped but a URI cannot contain. */
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
     private final Request request;
@@ -63,7 +66,7 @@ final class Exchange {
         return query().isEmpty() ? path() : path() + "?" + query();
     }
 
-    /** Returns what the request asks, whatever the order of its parameters and however long it would wait. */
+    /** Returns the cache key of the request: path and sorted parameters, without {@code wait}. */
     String question() {
         return path() + "?"
                 + parameters().filter(one -> !one.startsWith("wait=")).sorted().collect(Collectors.joining("&"));
@@ -75,7 +78,7 @@ final class Exchange {
                 .map(one -> one.substring(name.length() + 1)).findFirst();
     }
 
-    /** Tells whether the caller wants nothing but the present state. */
+    /** Returns whether the caller asks for a linearizable read. */
     boolean isLinearizable() {
         return parameter("consistency").filter(value -> !value.equals("local")).isPresent();
     }
@@ -114,7 +117,7 @@ final class Exchange {
                 && from.getAddress().isLoopbackAddress();
     }
 
-    /** The agent serves no page, so every origin is foreign. A foreign name may be that of a page which has had it point here. */
+    /** The agent serves no pages, so any origin is foreign. A host name other than localhost may be DNS rebinding. */
     boolean mayBeFromWebPage() {
         String site = header("Sec-Fetch-Site");
         String host = Request.getServerName(request);
@@ -127,14 +130,14 @@ final class Exchange {
         response.getHeaders().put(name, value);
     }
 
-    /** Marks the answer as one from the cache. */
+    /** Marks the response as served from the cache. */
     void markStale(Duration age) {
         setHeader("Roster-Stale", "true");
         setHeader("Age", Long.toString(age.toSeconds()));
         setHeader("Cache-Control", "no-store");
     }
 
-    /** Takes over status and headers of a server's answer. */
+    /** Copies the status and headers of a server's response. */
     void begin(UpstreamResponse reply) {
         response.setStatus(reply.status());
         reply.headers().map().forEach((name, values) -> {

@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /** The agent's port for HTTP: the API, and the agent's own health and metrics. */
 public final class Listener implements AutoCloseable {
-    /** Each has one request at a time, so this bounds requests and streams too. */
+    /** Each connection has one request at a time, so this also bounds requests and streams. */
     private static final int MAX_CONNECTIONS = 4096;
 
-    // As the servers have them.
+    // The same as on the servers.
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(60);
 
@@ -41,14 +41,14 @@ public final class Listener implements AutoCloseable {
     private final Server server;
     private final ServerConnector connector;
 
-    /** @param troubles null for callers that are not to know them */
+    /** The health response; {@code troubles} is null for callers that may not see them. */
     private record Health(String status, @Nullable List<String> troubles) {}
 
     /**
-     * Listens.
+     * Starts listening.
      *
-     * @param metrics gives them in the text format of Prometheus
-     * @param executor runs each request, which may wait for long
+     * @param metrics supplies the metrics in Prometheus text format
+     * @param executor runs each request, which may block for long
      * @throws IOException if the port is taken, or not allowed
      */
     public Listener(InetSocketAddress address, Relay relay, FailureSource parts, Supplier<String> metrics,
@@ -64,7 +64,7 @@ public final class Listener implements AutoCloseable {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
-        // Or a token would be taken for an earlier one on the connection that differs only in case.
+        // Otherwise Jetty would reuse an earlier token on the connection that differs only in case.
         http.setHeaderCacheCaseSensitive(true);
         connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
         connector.setHost(address.getAddress().getHostAddress());

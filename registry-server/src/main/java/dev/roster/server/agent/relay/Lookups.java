@@ -14,15 +14,18 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
-/** Lookups of services and reads of configuration: answered by a server and kept, or else from what was kept. Thread-safe. */
+/**
+ * Serves service lookups and configuration reads: from a server, caching the response, or else from the cache.
+ * Thread-safe.
+ */
 final class Lookups {
     private static final Pattern PATHS = Pattern.compile("/api/v1/namespaces/[^/]+/"
             + "(services(/[^/]+(/instances(/[^/]+)?|/load-balancing)?)?|configs(/[^/]+)?|effective-config)");
 
-    /** For a server, when the cache could answer: less than the 5 s after which the Java client gives up. */
+    /** Server timeout when there is a cached response: below the Java client's 5 s timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** As the servers have it. */
+    /** The same as on the servers. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
     private final Servers servers;
@@ -30,7 +33,7 @@ final class Lookups {
     private final Callers callers;
     private final Semaphore room;
 
-    /** An answer as it is kept: status, media type and entity tag on a line each, then the body. */
+    /** A cached response: status, media type and entity tag on a line each, then the body. */
     private record Answer(int status, String type, String tag, ByteBuffer body) {
         static byte[] write(UpstreamResponse reply, byte[] body) {
             byte[] head = (reply.status() + "\n" + reply.header("Content-Type") + "\n" + reply.header("ETag") + "\n")
@@ -103,7 +106,7 @@ final class Lookups {
             case 401 -> callers.forget(slot.holder());
             case 403 -> cache.remove(slot);
             default -> {
-                // It says nothing of what was kept.
+                // Other statuses do not affect the cache.
             }
         }
         exchange.pass(reply);
@@ -115,7 +118,7 @@ final class Lookups {
             byte[] body = buffer.toArray();
             exchange.begin(reply);
             if (whole) {
-                // A proxy that has lost its servers may answer 404 too, or with a page.
+                // A proxy that has lost its servers may also return 404, or an HTML page.
                 if (reply.header("Content-Type")
                         .startsWith(reply.status() == 200 ? "application/json" : "application/problem+json")) {
                     cache.put(slot, Answer.write(reply, body), 0);
@@ -137,7 +140,7 @@ final class Lookups {
         }
     }
 
-    /** Answers from the cache; if the caller has that answer, only sets the headers and returns false. */
+    /** Responds from the cache; if the caller's ETag matches, only sets the headers and returns false. */
     private boolean answerStale(Exchange exchange, Slot slot) throws IOException, RelayError {
         try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
             held.reserve(cache.sizeOf(slot));
@@ -155,14 +158,14 @@ final class Lookups {
         }
     }
 
-    /** Whoever waits for a change is kept waiting until a server is back, since it would ask again at once. */
+    /** Holds a long poll until a server is back, since the client would retry at once. */
     private void awaitServer(Duration wait) throws InterruptedException {
         Duration least = Collections.min(List.of(wait, Duration.ofSeconds(1)));
         Thread.sleep(least);
         servers.awaitAny(wait.minus(least));
     }
 
-    /** What is out of range is for the servers to refuse. */
+    /** Invalid values count as zero here; the servers reject them. */
     private static Duration waitOf(Exchange exchange) {
         try {
             return exchange.parameter("wait").map(Duration::parse)

@@ -1,11 +1,11 @@
 package dev.roster.server.agent.relay;
 
-/** Who has answered a request, as the metrics count it. */
+/** The source of a response, for metrics. */
 enum Outcome {
-    /** A server, whatever it has said. */
+    /** A server, with any status. */
     PASSED,
     /** The cache. */
     STALE,
-    /** The agent, with a problem. */
+    /** The agent, with an error. */
     REFUSED
 }

@@ -17,15 +17,15 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Serves the API: decides in whose name a request goes to the servers, and whether the cache has a part in it. Thread-safe. */
+/** Serves the API: chooses the credentials for the upstream request, and whether the cache is used. Thread-safe. */
 public final class Relay {
     /** The largest archive that the servers import. */
     private static final int MAX_BODY_BYTES = 32 << 20;
 
-    /** For all bodies, answers and events that are on their way. */
+    /** The memory budget for all bodies, responses and events in flight. */
     private static final int ROOM_BYTES = 64 << 20;
 
-    /** Without dot segments, by which a path would leave the API at the server. */
+    /** Excludes dot segments, which would let a path escape the API on the server. */
     private static final Pattern API = Pattern.compile("(?i)(?!.*/(\\.|%2e){1,2}([/;]|$))/api/v1/.*");
 
     private final Servers servers;
@@ -35,7 +35,10 @@ public final class Relay {
     private final Streams streams;
     private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
 
-    /** @param anonymous gives the header {@code Authorization} for callers on this host that send none; empty for none */
+    /**
+     * Creates the relay; {@code anonymous} supplies the Authorization header for local callers that send none, or is
+     * empty.
+     */
     public Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous,
             MeterRegistry meters) {
         this(servers, cache, callers, anonymous, new Semaphore(ROOM_BYTES), meters);
@@ -101,7 +104,7 @@ public final class Relay {
         }
     }
 
-    /** Whoever shows nothing is trusted for being on this host, so it must be, and no page in a browser. */
+    /** A caller without credentials is trusted for being local, so it must be on loopback and not a web page. */
     private String authorization(Exchange exchange) throws RelayError {
         String own = exchange.header("Authorization");
         if (!own.isEmpty()) {

@@ -4,7 +4,7 @@ import dev.roster.api.Problem;
 import java.net.URI;
 import java.util.List;
 
-/** The agent itself does not carry a request out. It says so in the form and, where they fit, with the codes of the servers' problems. */
+/** An error raised by the agent itself. It uses the servers' problem format and, where they fit, their codes. */
 final class RelayError extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -36,7 +36,7 @@ final class RelayError extends Exception {
         this.kind = kind;
     }
 
-    /** For an answer that has ended, or was found damaged, just when it was needed. */
+    /** For a cache entry that expired or turned out corrupt just when it was needed. */
     static RelayError lostAnswer() {
         return new RelayError(Kind.NO_SERVER, "No server answers, and the cache no longer has the answer");
     }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The servers, and which of them answer. One is used as long as it works. Each is probed by a thread of its own, so that no request waits
- * for a server that is known to be away, and one that is back is used within a second. Thread-safe.
+ * The servers and their reachability. One server is used as long as it works. Each is probed by its own thread, so no
+ * request waits for a server known to be down, and a recovered one is used within a second. Thread-safe.
  */
 public final class Servers implements FailureSource, AutoCloseable {
     private static final UpstreamRequest PROBE = UpstreamRequest.get("/actuator/health/readers", "",
@@ -36,7 +36,7 @@ public final class Servers implements FailureSource, AutoCloseable {
     private static final Duration PAUSE_WHILE_UP = Duration.ofSeconds(2);
     private static final Duration PAUSE_WHILE_AWAY = Duration.ofMillis(500);
 
-    /** Probes in a row without an answer before a server counts as silent: one may be a pause of its garbage collector. */
+    /** Consecutive unanswered probes before a server counts as down; a single one may be a GC pause. */
     private static final int SILENT_AFTER = 2;
 
     private static final Logger log = LoggerFactory.getLogger(Servers.class);
@@ -44,13 +44,13 @@ public final class Servers implements FailureSource, AutoCloseable {
     private final InstantSource clock;
     private final List<Thread> probers;
 
-    // Guarded by this. The first server is asked first.
+    // Guarded by this. Servers are tried in this order.
     private final List<Upstream> order = new ArrayList<>();
     private final Map<Upstream, String> away = new LinkedHashMap<>();
     private @Nullable Instant allAwaySince;
     private CountDownLatch back = new CountDownLatch(0);
 
-    /** Begins to probe. Until a probe fails, a server is taken to be there. */
+    /** Starts probing. A server counts as reachable until a probe fails. */
     public Servers(List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
             ThreadFactory threads,
             MeterRegistry meters) {
@@ -67,7 +67,8 @@ public final class Servers implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Asks one server after another, as long as that is safe. The reply is {@linkplain UpstreamResponse#isUnavailable unavailable} if none does better.
+     * Tries the servers in turn, as long as a retry is safe. Returns an {@linkplain UpstreamResponse#isUnavailable
+     * unavailable} response if there is no better one.
      *
      * @throws RelayError if none has answered
      */
@@ -105,7 +106,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         return unavailable;
     }
 
-    /** Waits until a server answers probes; tells whether one does. */
+    /** Waits until a server is reachable; returns whether one is. */
     boolean awaitAny(Duration patience) throws InterruptedException {
         CountDownLatch latch;
         synchronized (this) {
@@ -130,7 +131,7 @@ public final class Servers implements FailureSource, AutoCloseable {
                 try (UpstreamResponse reply = server.send(PROBE)) {
                     reply.body().transferTo(OutputStream.nullOutputStream());
                     unanswered = 0;
-                    // Any other answer will do: the server may have its health on another port.
+                    // Any other status counts as up: the server's health endpoint may be on another port.
                     note(server, reply.isUnavailable() ? "it answers " + reply.status() : null);
                 } catch (IOException e) {
                     if (Thread.currentThread().isInterrupted()) {
@@ -140,7 +141,7 @@ public final class Servers implements FailureSource, AutoCloseable {
                     if (Upstream.wasNotReached(e) || unanswered >= SILENT_AFTER) {
                         note(server, Upstream.reason(e));
                     }
-                    // A server that stops refuses connections, and still finishes its calls.
+                    // Only on timeouts: a stopping server refuses connections but still finishes its calls.
                     if (unanswered >= SILENT_AFTER && e instanceof HttpTimeoutException) {
                         server.cutCalls();
                     }
@@ -152,7 +153,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         }
     }
 
-    /** @param why it is away; null if it is there */
+    /** @param why the reason that it is unreachable; null if it is reachable */
     private synchronized void note(Upstream server, @Nullable String why) {
         if (why == null) {
             if (away.remove(server) != null) {

@@ -30,18 +30,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 /**
- * What one stream follows, as the cache has it. Each service and item is an answer of its own, so that a program finds it whatever else it
- * follows then. For one thread.
+ * The cached state of what one stream watches. Each service and item is a separate entry, so a program finds it even if
+ * it later watches a different set. Not thread-safe.
  *
- * <p>Gray releases choose by the client, so items are kept for each. An instance that the agent has not seen, such as one on a random port,
- * gets those of the last instance with the same labels.
+ * <p>Gray releases depend on the client, so items are cached per instance. An instance that the agent has not seen,
+ * such as one on a random port, gets the items of the last instance with the same labels.
  */
 final class StreamSubscriptions {
     private final AnswerCache cache;
     private final TokenIdentity holder;
     private final String instance;
 
-    /** All that decides what an item looks like, but for the instance. */
+    /** Everything that determines an item's content, except the instance. */
     private final String reader;
 
     private final Map<Name, Slot> services = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ final class StreamSubscriptions {
      */
     record Remembered(WatchSnapshot snapshot, Duration age) {}
 
-    /** @param secrets how they are asked for */
+    /** @param secrets the request's {@code secrets} parameter */
     StreamSubscriptions(AnswerCache cache, TokenIdentity holder, WatchRequest request, String secrets) {
         this.cache = cache;
         this.holder = holder;
@@ -90,13 +90,13 @@ final class StreamSubscriptions {
         return holder.slot("last instance " + reader);
     }
 
-    /** Takes the first event of the stream. */
+    /** Applies the first event of the stream. */
     void begin(WatchSnapshot snapshot) {
         keep(snapshot);
         position = snapshot.revision();
     }
 
-    /** Takes a snapshot that is at least as new as the stream is. */
+    /** Caches a snapshot that is at least as new as the stream. */
     void keep(WatchSnapshot snapshot) {
         snapshot.services()
                 .forEach(one -> put(services.get(new Name(one.namespace(), one.service())), one, snapshot.revision()));
@@ -117,7 +117,7 @@ final class StreamSubscriptions {
         }
     }
 
-    /** Takes a change; one of nothing stands for progress. */
+    /** Applies a change; an empty one is a progress event. */
     void apply(WatchChange change) {
         Map<Name, UnaryOperator<byte[]>> ofServices = new HashMap<>();
         Stream.concat(change.instances().stream().map(one -> new Name(one.namespace(), one.service())),
@@ -154,7 +154,10 @@ final class StreamSubscriptions {
                 definition, List.copyOf(byId.values())));
     }
 
-    /** Returns what the cache has, without the rest; empty if it has nothing. Its revision is 0, so that resuming from it misses nothing. */
+    /**
+     * Returns the cached part of the snapshot; empty if there is none. Its revision is 0, so resuming from it misses
+     * nothing.
+     */
     Optional<Remembered> remembered() {
         List<Kept> keptServices = services.values().stream().flatMap(slot -> cache.find(slot).stream()).toList();
         List<Kept> keptItems = keptItems().stream().flatMap(slot -> cache.find(slot).stream()).toList();

@@ -21,26 +21,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/** Streams of services and configuration: passed on from a server and kept, or else begun from what was kept. Thread-safe. */
+/**
+ * Serves watch streams of services and configuration: relayed from a server and cached, or else from the cache.
+ * Thread-safe.
+ */
 final class Streams {
     static final String PATH = "/api/v1/watch";
 
-    /** As the servers have it. */
+    /** The same as on the servers. */
     private static final int MAX_TARGETS = 1000;
 
-    /** A stream from the cache lasts so long at least: its reader comes back at once, and the servers may be overloaded. */
+    /** Minimum duration of a cached stream: its client reconnects at once, and the servers may be overloaded. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    /** For a server to begin a stream, when the cache may have it: less than the 5 s after which the Java client gives up. */
+    /** Server timeout for opening a stream that may be cached: below the Java client's 5 s timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     /** A snapshot from the cache is in memory as records, as text and as bytes. */
     private static final int SNAPSHOT_COPIES = 3;
 
-    /** Most that one counts, so that the largest can be sent too. */
+    /** Cap on the budget reserved for one snapshot, so that even the largest can be sent. */
     private static final int MAX_SNAPSHOT_ROOM_BYTES = 48 << 20;
 
-    /** Readers give a stream up after 30 s of silence. */
+    /** Clients abandon a stream after 30 s of silence. */
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(10);
 
     private static final Logger log = LoggerFactory.getLogger(Streams.class);
@@ -57,7 +60,7 @@ final class Streams {
         this.room = room;
     }
 
-    /** Reads what a stream is to follow; empty if it has keys, which are not kept, or is for the servers to refuse. */
+    /** Parses a watch request; empty if it has keys, which are not cached, or is invalid, which the servers report. */
     static Optional<WatchRequest> wanted(byte[] body) {
         try {
             return Optional.ofNullable(Wire.JSON.readValue(body, WatchRequest.class))
@@ -72,7 +75,7 @@ final class Streams {
         return targets == null ? 0 : targets.size();
     }
 
-    /** @param begun is told who answers, before the stream goes on for long */
+    /** @param begun receives the source of the response as soon as the stream starts */
     void serve(Exchange exchange, UpstreamRequest request, TokenIdentity holder, WatchRequest wanted,
             Consumer<Outcome> begun)
             throws IOException, RelayError, InterruptedException {
@@ -123,7 +126,7 @@ final class Streams {
         }
     }
 
-    /** A stream that breaks ends as any other does: its reader drops an unfinished event, and resumes. */
+    /** A broken stream ends like any other: its client drops the unfinished event and resumes. */
     private static int read(InputStream stream, byte[] piece) {
         try {
             return stream.read(piece);
@@ -133,7 +136,7 @@ final class Streams {
         }
     }
 
-    /** A stream that resumes has only changes. What they change may be missing in the cache, or have been shown under other rights. */
+    /** A resumed stream has only changes, and their base may be missing from the cache or cached under other rights. */
     private void fetchSnapshot(UpstreamRequest request, WatchRequest wanted, StreamSubscriptions followed) {
         byte[] body = Wire.JSON
                 .writeValueAsBytes(new WatchRequest(wanted.services(), wanted.configs(), null, wanted.client()));
@@ -159,7 +162,7 @@ final class Streams {
             Remembered remembered = followed.remembered().orElseThrow(RelayError::lostAnswer);
             exchange.markStale(remembered.age());
             exchange.setHeader("Content-Type", "text/event-stream;charset=UTF-8");
-            // The Java client refuses a stream whose first event is a snapshot older than the revision that it names.
+            // The Java client rejects a stream that starts with a snapshot older than the revision it asked for.
             if (since != null || !exchange.header("Roster-Min-Revision").isEmpty()) {
                 exchange.write(progress(Objects.requireNonNullElse(since, 0L)));
             }
@@ -169,7 +172,10 @@ final class Streams {
         }
     }
 
-    /** Ends when a server is back. The reader then asks again at once, while one that was refused would pause for seconds. */
+    /**
+     * Holds the stream until a server is back. The client then reconnects at once; after an error it would back off for
+     * seconds.
+     */
     private void awaitServer(Exchange exchange, long revision) throws IOException, InterruptedException {
         Thread.sleep(SHORTEST);
         while (!servers.awaitAny(PROGRESS_EVERY.minus(SHORTEST))) {

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** One server, with the calls that are under way to it. Thread-safe. */
+/** One server and its calls in flight. Thread-safe. */
 final class Upstream {
     private final URI address;
     private final HttpClient http;
@@ -29,13 +29,13 @@ final class Upstream {
         this.http = http;
     }
 
-    /** Tells whether a failure means that the server has got nothing of the request. */
+    /** Returns whether a failure proves that the request never reached the server. */
     static boolean wasNotReached(IOException failure) {
         return failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException
                 || failure instanceof SSLHandshakeException;
     }
 
-    /** Says what has failed; the JDK gives a refused connection no message. */
+    /** Describes a failure; the JDK gives a refused connection no message. */
     static String reason(IOException failure) {
         if (failure instanceof SSLHandshakeException) {
             return failure.getMessage() + " (roster.agent.ca-file names the authorities to trust)";
@@ -44,7 +44,7 @@ final class Upstream {
         return message == null ? "no connection" : message;
     }
 
-    /** Waits for the head of the answer. */
+    /** Sends a request and waits for the response headers. */
     UpstreamResponse send(UpstreamRequest request) throws IOException {
         Call call = new Call(http.sendAsync(request.to(address), BodyHandlers.ofInputStream()));
         calls.add(call);
@@ -57,7 +57,7 @@ final class Upstream {
         }
     }
 
-    /** Has all calls fail. A server that has fallen silent would hold them until TCP gives up. */
+    /** Aborts all calls, which an unresponsive server would hold until TCP times out. */
     void cutCalls() {
         calls.forEach(Call::close);
     }
@@ -67,7 +67,7 @@ final class Upstream {
         return address.toString();
     }
 
-    /** A call and the body of its answer. Another thread may close it, which fails its reader. */
+    /** A call and its response body. Another thread may close it, which fails its reader. */
     private final class Call extends InputStream {
         private final CompletableFuture<HttpResponse<InputStream>> response;
         private volatile @Nullable InputStream body;

@@ -10,19 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to whichever server answers.
+ * A request to any of the servers.
  *
  * @param target path and query, percent-encoded
  * @param headers all but {@code Authorization}
  * @param authorization empty for none
- * @param reads whether it changes nothing, so that it may be repeated
- * @param patience how long the head of the answer may take; null for as long as the server is alive
+ * @param reads whether it is read-only and so safe to retry
+ * @param patience the timeout for the response headers; null to wait as long as the server is alive
  */
 record UpstreamRequest(String method, String target, List<Map.Entry<String, String>> headers, String authorization,
         BodyPublisher body,
         boolean reads, @Nullable Duration patience) {
 
-    /** In the header {@code Via} of all that an agent sends. */
+    /** The {@code Via} header of every request that an agent sends. */
     static final String VIA = "1.1 roster-agent";
 
     static UpstreamRequest get(String target, String authorization, Duration patience) {

@@ -9,16 +9,16 @@ import java.net.http.HttpHeaders;
 import tools.jackson.core.JacksonException;
 
 /**
- * What a server answers, to be closed by whoever has asked.
+ * A server's response, which the caller must close.
  *
- * @param code of the problem, if the server is {@linkplain #isUnavailable unavailable}; else empty
+ * @param code the problem code if the server is {@linkplain #isUnavailable unavailable}; else empty
  * @param notDone whether that problem says that nothing was changed
  */
 record UpstreamResponse(int status, HttpHeaders headers, InputStream body, String code,
         boolean notDone) implements Closeable {
     private static final int MAX_PROBLEM_BYTES = 64 * 1024;
 
-    /** Takes an answer. One that says that the server is unavailable is read at once, so that it holds no connection. */
+    /** Wraps a response. An unavailable one is read at once, so that it holds no connection. */
     static UpstreamResponse of(int status, HttpHeaders headers, InputStream body) throws IOException {
         UpstreamResponse reply = new UpstreamResponse(status, headers, body, "", false);
         if (!reply.isUnavailable()) {
@@ -35,17 +35,20 @@ record UpstreamResponse(int status, HttpHeaders headers, InputStream body, Strin
         try {
             return Wire.JSON.readTree(problem).path(name).stringValue("");
         } catch (JacksonException e) {
-            // A proxy in front of the servers answers in words of its own.
+            // A proxy in front of the servers has its own error format.
             return "";
         }
     }
 
-    /** Tells whether the server, or a proxy for it, says that it cannot serve now. */
+    /** Returns whether the server or its proxy reports that it is unavailable. */
     boolean isUnavailable() {
         return status >= 502;
     }
 
-    /** Tells whether the cache may answer instead. A caller that is ahead of the servers has to learn that, as after a restore. */
+    /**
+     * Returns whether the cache may respond instead. A caller that is ahead of the servers, as after a restore, must
+     * see that error.
+     */
     boolean leavesItToTheCache() {
         return isUnavailable() && !code.equals("revision-ahead");
     }

@@ -1,5 +1,5 @@
 /**
- * The agent's address: passes requests on to a server, and answers lookups and streams from the cache while none answers.
+ * The agent's HTTP endpoint: relays requests to a server, and serves lookups and streams from the cache in an outage.
  */
 @NullMarked
 package dev.roster.server.agent.relay;

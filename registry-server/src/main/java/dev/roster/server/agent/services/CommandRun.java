@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
-/** Runs the command of a check. Exit code 0 passes, 1 is a warning and all others are critical, as plugins of Nagios have it. */
+/** Runs a command check. As with Nagios plugins, exit code 0 passes, 1 is a warning, and all others are critical. */
 final class CommandRun {
     /** What the servers keep of an output. */
     private static final int MAX_OUTPUT_BYTES = 512;
 
-    /** For the output after the command has ended: a child that it has left behind may keep the pipe open. */
+    /** How long to wait for output after the command exits; a leftover child may keep the pipe open. */
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
     private CommandRun() {}
@@ -56,7 +56,7 @@ final class CommandRun {
             }
             in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            // The command was ended; its exit code says more.
+            // The command was killed; its exit code is reported instead.
         }
     }
 }

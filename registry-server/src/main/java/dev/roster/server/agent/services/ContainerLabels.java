@@ -27,8 +27,8 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads an instance from a container, as the Engine API lists it. Labels may come with an image, so they can name no command, and no host
- * that the agent would call.
+ * Derives an instance from a container in the Engine API's list. Labels may come from an untrusted image, so they
+ * cannot specify a command or a host to connect to.
  */
 final class ContainerLabels {
     static final String PREFIX = "roster.";
@@ -100,7 +100,7 @@ final class ContainerLabels {
             }
             return new Endpoint(address, inner, secure, Map.of());
         }
-        // The engine lists a port once for each address, in no fixed order; that of IPv4 counts.
+        // The engine lists a port once per address, in no fixed order; prefer IPv4.
         JsonNode published = ports.stream()
                 .filter(port -> port.path("PrivatePort").asInt(0) == inner && port.path("PublicPort").asInt(0) > 0)
                 .min(Comparator.comparing((JsonNode port) -> port.path("IP").asString("").contains(":"))
@@ -121,7 +121,7 @@ final class ContainerLabels {
         return all.getFirst();
     }
 
-    /** The list has Docker's own health check only in words, such as {@code Up 2 minutes (unhealthy)}. */
+    /** The list has Docker's health status only as text, such as {@code Up 2 minutes (unhealthy)}. */
     private InstanceStatus status() {
         String words = container.path("Status").asString("");
         if (!container.path("State").asString("").equals("running") || words.endsWith("(unhealthy)")) {
@@ -137,7 +137,7 @@ final class ContainerLabels {
                 Schedule.DEFAULT_FAILURES);
         List<LocalCheck> checks = new ArrayList<>();
         label("check.http").ifPresent(path -> checks.add(new LocalCheck.Call(new CheckId("http"), endpoint,
-                // Its certificate is hardly for the host's address, and nothing is sent that a stranger must not have.
+                // Not verified: the certificate is unlikely to match the host's address, and nothing secret is sent.
                 new CheckMethod.Http(path, null, endpoint.secure() ? new CheckTls(new CheckTls.Nobody(), null) : null,
                         schedule))));
         if (flag("check.tcp")) {

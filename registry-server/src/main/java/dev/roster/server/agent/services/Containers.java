@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Registers Docker's labelled containers. An event only says that it is time to list them again, so one that is missed, or comes twice,
- * does no harm. A thread of its own does so.
+ * Registers labelled Docker containers, on its own thread. An event only triggers a new listing, so missed or duplicate
+ * events do no harm.
  */
 public final class Containers implements FailureSource, AutoCloseable {
-    /** For how long containers without a check are believed to run while the engine is away, as during its restart. */
+    /** How long containers without a check stay registered while the engine is unreachable, as during its restart. */
     static final Duration BELIEVED = Duration.ofSeconds(30);
 
-    /** The engine may tell of an event before its list shows it. */
+    /** The engine may send an event before its list reflects it. */
     private static final Duration ONCE_MORE_AFTER = Duration.ofSeconds(1);
 
     private static final Duration LIST_EVERY = Duration.ofSeconds(30);
@@ -42,10 +42,10 @@ public final class Containers implements FailureSource, AutoCloseable {
     private final Thread thread;
     private volatile List<String> troubles = List.of();
 
-    // Of the thread.
+    // Confined to the thread.
     private List<Definition> running = List.of();
 
-    /** Begins. The engine need not be there yet. */
+    /** Starts the thread. The engine need not be running yet. */
     public Containers(Path socket, Defaults defaults, Registrations registrations, InstantSource clock,
             ThreadFactory threads) {
         this(socket, defaults, registrations.source(), clock, threads);

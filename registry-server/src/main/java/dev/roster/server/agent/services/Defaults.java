@@ -3,8 +3,8 @@ package dev.roster.server.agent.services;
 import dev.roster.server.argument.NamespaceName;
 
 /**
- * What holds for an instance whose definition does not say.
+ * Defaults for instance definitions.
  *
- * @param host by which other machines reach this one
+ * @param host the address by which other machines reach this one
  */
 public record Defaults(NamespaceName namespace, String host) {}

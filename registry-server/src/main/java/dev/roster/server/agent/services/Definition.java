@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An instance on this host. What the servers would refuse, it refuses with {@code InvalidArgumentException}.
+ * An instance on this host. Rejects what the servers would reject, with {@code InvalidArgumentException}.
  *
  * @param ttl how long the instance and the results of its checks outlive the agent
  */
@@ -27,7 +27,9 @@ record Definition(InstanceKey key, Endpoint endpoint, Traits traits, InstanceSta
                 checks.stream().map(check -> new Check(check.id(), anyMethod, CheckStatus.CRITICAL, null)).toList());
     }
 
-    /** To the servers each check is one that is reported. It is the same at each registration, so they keep its result. */
+    /**
+     * Each check is registered as a TTL check. It is identical in every registration, so the servers keep its result.
+     */
     InstanceRegistration registration() {
         return new InstanceRegistration(endpoint.host(), endpoint.port(), endpoint.secure(), endpoint.ports(), null,
                 ttl, status,

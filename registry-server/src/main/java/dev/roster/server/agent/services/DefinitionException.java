@@ -1,12 +1,12 @@
 package dev.roster.server.agent.services;
 
-/** A definition cannot be used. The message says what is wrong, and what is expected. */
+/** An invalid definition. The message says what is wrong and what is expected. */
 final class DefinitionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
 
-    /** @param line from 1 */
+    /** @param line the one-based line number */
     DefinitionException(int line, String message) {
         super(message);
         this.line = line;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A folder of definitions, read again and again. A change counts when two looks in a row have seen it, so a file that is being written or
- * replaced is not taken for broken or gone. A broken file keeps the instances that it had before.
+ * Polls a folder of definitions. A change applies once two consecutive polls agree, so a file that is being written or
+ * replaced is not seen as broken or deleted. A broken file keeps its previous instances.
  */
 public final class DefinitionFolder implements FailureSource {
     /** How often {@link #look} is to be called. */
@@ -45,14 +45,14 @@ public final class DefinitionFolder implements FailureSource {
     private volatile List<String> troubles = List.of();
 
     /**
-     * A file as it was read.
+     * The result of reading a file.
      *
-     * @param flaw why it was not, else null
-     * @param open whether everybody on this host may change it
+     * @param flaw the read error, or null
+     * @param open whether the file or its folder is world-writable
      */
     private record Content(String text, @Nullable String flaw, boolean open) {}
 
-    /** Makes it; somebody has to call {@link #look}. */
+    /** Creates the poller; the owner must call {@link #look} periodically. */
     public DefinitionFolder(Path folder, Defaults defaults, Registrations registrations) {
         this(folder, defaults, registrations.source());
     }
@@ -63,7 +63,7 @@ public final class DefinitionFolder implements FailureSource {
         this.registrations = registrations;
     }
 
-    /** Reads the folder. For one thread at a time. */
+    /** Reads the folder. Not thread-safe. */
     public void look() {
         Map<Path, Content> now = new TreeMap<>();
         try (Stream<Path> files = Files.list(folder)) {
@@ -103,13 +103,13 @@ public final class DefinitionFolder implements FailureSource {
 
     private void apply(Map<Path, Content> files) {
         good.keySet().retainAll(files.keySet());
-        // An instance may have moved to a file that is read before the one that it has left: the second pass finds it free.
+        // Two passes, because an instance may have moved to a file that is read before the one it left.
         var _ = take(files);
         say(take(files));
         registrations.accept(good.values().stream().flatMap(List::stream).map(Found::definition).toList());
     }
 
-    /** Takes the files that are in order; returns what is wrong with the others. */
+    /** Applies the valid files; returns the errors of the others. */
     private List<String> take(Map<Path, Content> files) {
         List<String> flaws = new ArrayList<>();
         files.forEach((file, content) -> {

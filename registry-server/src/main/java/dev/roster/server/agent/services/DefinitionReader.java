@@ -41,12 +41,12 @@ final class DefinitionReader {
     /**
      * Reads an instance from each document of a text.
      *
-     * @throws DefinitionException at the first flaw
+     * @throws DefinitionException at the first error
      */
     static List<Found> read(String text, Defaults defaults) {
         List<Found> all = new ArrayList<>();
         try {
-            // YAML takes no tab where JSON is indented by them.
+            // YAML does not allow the tabs with which JSON may be indented.
             String yaml = text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
             for (Node document : new Yaml(new SafeConstructor(new LoaderOptions()))
                     .composeAll(new StringReader(yaml))) {

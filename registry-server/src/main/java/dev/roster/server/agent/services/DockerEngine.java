@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 final class DockerEngine implements AutoCloseable {
     private static final String LABELLED = "\"label\":[\"" + ContainerLabels.SERVICE + "\"]";
 
-    /** Not those of exec, which every health check causes. */
+    /** Excludes exec events, which every health check causes. */
     private static final String EVENTS = "\"type\":[\"container\"],\"event\":[\"start\",\"die\",\"pause\",\"unpause\",\"rename\",\"health_status\"]";
 
     private static final long PATIENCE_SECONDS = 10;
@@ -41,14 +41,17 @@ final class DockerEngine implements AutoCloseable {
         LifeCycle.start(http);
     }
 
-    /** Returns what paths begin with. Engines refuse versions that are too old or too new, and the fields that are read are in all. */
+    /**
+     * Returns the engine's API version as a path prefix. Engines reject versions that are too old or too new, and all
+     * versions have the fields used here.
+     */
     String version() throws IOException, InterruptedException {
         String version = get("/_ping").getHeaders().get("Api-Version");
         return version != null && version.matches("\\d+\\.\\d+") ? "/v" + version : "";
     }
 
     /**
-     * Follows the events of labelled containers. Cancelling the result ends that.
+     * Streams the events of labelled containers until the result is cancelled.
      *
      * @param onNews runs when the stream begins, at each event, and when it ends
      * @return completes when the stream ends
@@ -98,7 +101,7 @@ final class DockerEngine implements AutoCloseable {
         }
     }
 
-    /** The host is only the header: the transport says where it goes. */
+    /** The host only fills the header; the transport decides where the request goes. */
     private Request request(String target) {
         return http.newRequest("http://localhost" + target).transport(socket);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times in definitions and labels. */
+/** Parses durations in definitions and labels. */
 final class Durations {
     static final String EXPECTED = "a duration such as 500ms, 10s, 2m or PT10S";
 
@@ -19,7 +19,7 @@ final class Durations {
 
     private Durations() {}
 
-    /** Reads a time as settings have it, or as the API does. */
+    /** Parses the short form of settings ({@code 10s}) or the API's ISO 8601 form. */
     static Duration parse(String field, String text) {
         Matcher parts = SHORT.matcher(text);
         try {
@@ -34,7 +34,7 @@ final class Durations {
         }
     }
 
-    /** Makes the schedule of a check, with the servers' defaults. */
+    /** Creates the schedule of a check, with the servers' defaults. */
     static Schedule schedule(Optional<Duration> interval, Optional<Duration> timeout, int successes, int failures) {
         Duration every = interval.orElse(Schedule.DEFAULT_INTERVAL);
         return new Schedule(every, timeout.orElse(Collections.min(List.of(every, Schedule.DEFAULT_TIMEOUT))), successes,

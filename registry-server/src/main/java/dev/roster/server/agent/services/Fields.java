@@ -17,15 +17,15 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** A mapping in YAML whose values are asked for by name. What is wrong with one is a {@link DefinitionException} with its line. */
+/** A YAML mapping with typed access by name. An invalid value throws a {@link DefinitionException} with its line. */
 final class Fields {
     private final Node node;
     private final Map<String, Node> values = new LinkedHashMap<>();
 
     /**
-     * Takes a mapping; nothing at all, as in {@code tcp:}, is an empty one.
+     * Wraps a mapping; a null value, as in {@code tcp:}, is an empty one.
      *
-     * @param names those that it may have; none for any
+     * @param names the allowed names; none to allow any
      */
     Fields(String what, Node node, String... names) {
         this.node = node;
@@ -112,7 +112,7 @@ final class Fields {
         return new DefinitionException(line(), name + " is missing, expected " + expected);
     }
 
-    /** Makes something of the values, and gives what the registry refuses of it a line. */
+    /** Runs a factory, and adds the line number to its validation error. */
     <T> T checked(Supplier<T> maker) {
         try {
             return maker.get();

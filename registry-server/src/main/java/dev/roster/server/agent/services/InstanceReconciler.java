@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the servers agree with what is wanted of one instance: registers it, sends heartbeats and the results of its checks, and removes it.
- * A thread of its own does so, and tries again until it is done; that includes a removal during an outage. Thread-safe.
+ * Reconciles one instance with the servers: registers it, sends heartbeats and check results, and deregisters it. Its
+ * own thread retries until that succeeds, including a removal during an outage. Thread-safe.
  */
 final class InstanceReconciler {
     private static final int HEARTBEATS_PER_TTL = 3;
@@ -61,9 +61,9 @@ final class InstanceReconciler {
     }
 
     /**
-     * Says what is to be registered from now on; tells whether it has not ended yet.
+     * Sets the desired state; returns false if the reconciler has already finished.
      *
-     * @param definition null for nothing
+     * @param definition null to deregister
      */
     synchronized boolean want(@Nullable Definition definition) {
         if (!ended && !Objects.equals(definition, wanted)) {
@@ -78,7 +78,7 @@ final class InstanceReconciler {
         return !ended;
     }
 
-    /** Has the instance removed by one last attempt. Returns the threads to be waited for. */
+    /** Makes one last attempt to deregister the instance. Returns the threads to join. */
     synchronized List<Thread> stop() {
         List<Thread> all = new ArrayList<>(checks.values().stream().map(RunningCheck::stop).toList());
         all.add(thread);
@@ -96,7 +96,7 @@ final class InstanceReconciler {
                 .filter(result -> result != null && result.status() == CheckStatus.CRITICAL).count();
     }
 
-    /** Returns why the servers refuse the instance, null if they do not. */
+    /** Returns why the servers reject the instance, null if they do not. */
     @Nullable
     String refusal() {
         return refusal;
@@ -135,7 +135,7 @@ final class InstanceReconciler {
         return ended;
     }
 
-    /** Returns the pause until the next time. */
+    /** Registers or renews the instance; returns the delay until the next run. */
     private Duration keep(Definition definition) {
         Duration heartbeat = definition.ttl().dividedBy(HEARTBEATS_PER_TTL);
         boolean known = definition.equals(registered);
@@ -143,7 +143,7 @@ final class InstanceReconciler {
             if (known) {
                 client.registry().renew(service, id);
             } else {
-                // An attempt without an answer may have replaced what was registered.
+                // An attempt without a response may still have replaced the registration.
                 registered = null;
                 client.registry().register(service, id, definition.registration());
                 registered = definition;
@@ -188,7 +188,7 @@ final class InstanceReconciler {
         return running == null ? null : running.result();
     }
 
-    /** Tells whether nothing more is to be tried. */
+    /** Deregisters the instance; returns whether no retry is needed. */
     private boolean remove() {
         registered = null;
         refusal = null;

@@ -6,13 +6,13 @@ import dev.roster.server.registry.CheckMethod.Schedule;
 import dev.roster.server.registry.Endpoint;
 import java.util.List;
 
-/** A check that the agent makes. */
+/** A check that the agent runs. */
 sealed interface LocalCheck {
     CheckId id();
 
     Schedule schedule();
 
-    /** A call by TCP, HTTP or gRPC, as a member would make it. */
+    /** A TCP, HTTP or gRPC probe, as a member would run it. */
     record Call(CheckId id, Endpoint endpoint, CheckMethod.Call method) implements LocalCheck {
         @Override
         public Schedule schedule() {

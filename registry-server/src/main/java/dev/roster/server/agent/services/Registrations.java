@@ -27,7 +27,7 @@ public final class Registrations implements FailureSource, AutoCloseable {
 
     private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
 
-    /** The agent's own host is what it checks. The addresses at which clouds hand out credentials stay denied. */
+    /** The agent checks its own host, so loopback is allowed. Cloud metadata addresses stay denied. */
     private static final CallPolicy POLICY = new CallPolicy(
             new AddressPolicy(List.of(), List.of("127.0.0.0/8", "::1/128")), true);
 
@@ -42,7 +42,6 @@ public final class Registrations implements FailureSource, AutoCloseable {
     private final List<String> leftOut = new ArrayList<>();
     private boolean closed;
 
-    /** Makes it, without instances. */
     public Registrations(RosterClient client, Probe.Resolver resolver, LongSupplier nanos, ThreadFactory threads,
             MeterRegistry meters) {
         this.client = client;
@@ -56,7 +55,10 @@ public final class Registrations implements FailureSource, AutoCloseable {
                 .description("Local checks that are critical").register(meters);
     }
 
-    /** Adds a source. Returns what it tells all its instances to, whenever they change. Of two with the same id, the earlier source's counts. */
+    /**
+     * Adds a source, and returns the callback for its complete list of instances. For duplicate ids, the earlier source
+     * wins.
+     */
     synchronized Consumer<List<Definition>> source() {
         int place = sources.size();
         sources.add(List.of());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes a check at once and then again and again, on a thread of its own, whether or not a server is there to be told. */
+/** Runs a check immediately and then periodically on its own thread, whether or not a server is reachable. */
 final class RunningCheck {
     private static final Logger log = LoggerFactory.getLogger(RunningCheck.class);
 
@@ -17,25 +17,25 @@ final class RunningCheck {
     private final Thread thread;
     private volatile @Nullable Result result;
 
-    /** Makes checks; waits for the result. */
+    /** Runs a check and blocks for the result. */
     interface Maker {
         Result make(LocalCheck check) throws InterruptedException;
     }
 
-    /** @param onChange is told each result that changes the status */
+    /** @param onChange receives each result that changes the status */
     RunningCheck(LocalCheck check, Maker maker, Consumer<Result> onChange, ThreadFactory threads) {
         this.check = check;
         this.thread = threads.newThread(() -> run(maker, onChange));
         thread.start();
     }
 
-    /** Returns the result that counts, null while there is none. */
+    /** Returns the effective result, null while there is none. */
     @Nullable
     Result result() {
         return result;
     }
 
-    /** Ends it, with a command that runs. Returns its thread, to be waited for. */
+    /** Stops the check, including a running command. Returns its thread to join. */
     Thread stop() {
         thread.interrupt();
         return thread;
@@ -55,7 +55,7 @@ final class RunningCheck {
                 failed = next.status() == CheckStatus.CRITICAL ? failed + 1 : 0;
                 Result before = result;
                 boolean same = before != null && before.status() == next.status();
-                // Before the first result the servers take it for critical, so that one failure only says why.
+                // The servers treat it as critical until the first result, so an initial failure only adds the reason.
                 if (same || passed >= schedule.successes() || failed >= (before == null ? 1 : schedule.failures())) {
                     result = next;
                     if (!same) {

@@ -1,6 +1,4 @@
-/**
- * Registers and checks what runs on the agent's host, as a folder of definitions and the labels of containers say.
- */
+/** Registers and checks the services on the agent's host, from a folder of definitions and from container labels. */
 @NullMarked
 package dev.roster.server.agent.services;
 
