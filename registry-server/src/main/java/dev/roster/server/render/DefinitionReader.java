@@ -27,7 +27,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads definitions. Values are taken as they are written: YAML would make different numbers of 0640 and 640. */
+/** Reads file definitions. Values are read as text, because YAML would parse 0640 and 640 as different numbers. */
 final class DefinitionReader {
 
     /** Each has a thread, and a set of meters. */
@@ -77,7 +77,7 @@ final class DefinitionReader {
         }
     }
 
-    /** Returns the sources by name. Any may be included by a name that is computed, so all are checked now, and none is read later. */
+    /** Returns the template sources by name. Includes may use computed names, so all are read and checked now. */
     private static Map<String, String> templates(Path folder, List<Path> files) throws IOException {
         Map<String, String> templates = new HashMap<>();
         for (Path file : files) {
@@ -196,7 +196,7 @@ final class DefinitionReader {
         }
         Set<PosixFilePermission> mode = EnumSet.noneOf(PosixFilePermission.class);
         int bit = 0400;
-        // Declared from the owner's right to read down to the others' right to execute.
+        // The constants are declared from owner-read down to others-execute.
         for (PosixFilePermission permission : PosixFilePermission.values()) {
             if ((Integer.parseInt(octal, 8) & bit) != 0) {
                 mode.add(permission);

@@ -20,16 +20,17 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A file on disk, with the commands before and after it. Its readers see the old content or the new one, whole, whenever this
- * process or the host dies. What it keeps beside the file begins with a dot and has an ending of its own, so that no
- * {@code include *.conf} finds it. No link is followed: the folder may belong to a user with fewer rights. For one thread.
+ * A target file with its check and reload commands. It is replaced atomically, so readers see the old or the new
+ * content even after a crash. Helper files begin with a dot and have their own suffix, so that no {@code include
+ * *.conf} matches them. Symbolic links are not followed, since the folder may belong to a less privileged user. Not
+ * thread-safe.
  */
 final class Destination {
     private final FileDefinition file;
     private final Path folder;
     private final String hidden;
 
-    /** Is there from before the file is replaced until its reload has succeeded. */
+    /** A marker file that exists from before the replacement until the reload has succeeded. */
     private final Path reloadOwed;
 
     private final Path problem;
@@ -46,7 +47,7 @@ final class Destination {
         return Files.exists(file.to(), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Tells whether the file has this content, and the mode and owners of its definition. */
+    /** Returns whether the file has this content, and the mode and owners of its definition. */
     boolean has(String content) throws RenderFailure {
         try {
             PosixFileAttributes is = Files.readAttributes(file.to(), PosixFileAttributes.class,
@@ -66,7 +67,7 @@ final class Destination {
         }
     }
 
-    /** Has the file's reader take this content. Returns false if it had already, and nothing was done. */
+    /** Writes the content and runs the reload. Returns false if nothing had to be done. */
     boolean apply(String content) throws RenderFailure, InterruptedException {
         try {
             boolean replace = !has(content);
@@ -88,7 +89,7 @@ final class Destination {
 
     private void replace(String content) throws IOException, RenderFailure, InterruptedException {
         removeLeftovers();
-        // A name of its own, so that a second process can never have half of its content moved into place.
+        // A unique name, so that a second process can never have its half-written file moved into place.
         Path candidate = Files.createTempFile(folder, hidden + "new", ".tmp");
         try {
             try (FileChannel channel = FileChannel.open(candidate, StandardOpenOption.WRITE,
@@ -130,7 +131,10 @@ final class Destination {
         }
     }
 
-    /** Returns what may be told of a failure. What could quote a private file is put beside it, for this user alone. */
+    /**
+     * Returns a message that is safe to log. Details that could quote a private file go into an owner-only file beside
+     * it.
+     */
     String explain(RenderFailure failure) {
         if (failure.detail().isEmpty()) {
             return String.valueOf(failure.getMessage());

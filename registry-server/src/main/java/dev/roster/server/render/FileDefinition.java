@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is written where, and what goes with it.
+ * The definition of a rendered file.
  *
  * @param name that of the definition's file, without the extension
  * @param to absolute path of the file
@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param check run before the file is replaced, null if nothing is
  * @param reload run after that, null if nothing is
  * @param timeout how long the template may run
- * @param settle how long the file's reader goes on with the old content after the reload
- * @param minWait how long nothing must have changed before the file is rendered
- * @param maxWait how long after a change it is rendered at the latest
- * @param keepWhenEmpty whether a service that has no instances to call is rendered with the last that it had
+ * @param settle how long the file's reader may still use the old content after the reload
+ * @param minWait the quiet period after a change before rendering
+ * @param maxWait the longest delay after a change
+ * @param keepWhenEmpty whether a service without callable instances is rendered with its last ones
  */
 record FileDefinition(String name, FileTemplate template, Path to, Set<PosixFilePermission> mode,
         @Nullable UserPrincipal owner, @Nullable GroupPrincipal group, @Nullable ShellCommand check,
         @Nullable ShellCommand reload, Duration timeout, Duration settle, Duration minWait, Duration maxWait,
         boolean keepWhenEmpty) {
 
-    /** Tells whether every user of the host may read the file, so that a log may quote it. */
+    /** Returns whether every user of the host may read the file, so that a log may quote it. */
     boolean isPublic() {
         return mode.contains(PosixFilePermission.OTHERS_READ);
     }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one file up to date, once or whenever what it shows has changed. One thread does that; threads of the client only note
- * changes. A change of a service is not acknowledged before an attempt that began after it has succeeded.
+ * Renders one file, once or on every change of its inputs. One thread renders; client threads only record changes. A
+ * service change is acknowledged only after an attempt that started later has succeeded.
  */
 final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FileKeeper.class);
@@ -35,11 +35,11 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
     private final Schedule schedule;
     private boolean closed;
 
-    /** For the first change that no attempt has taken in, and for the first that one has taken in without success so far. */
+    /** Holds for the oldest change not yet attempted, and for the oldest attempted without success. */
     private @Nullable AcknowledgementHold waiting;
     private @Nullable AcknowledgementHold attempted;
 
-    /** Since when something is not in the file, null while all is. */
+    /** Since when the file has been out of date, null if it is current. */
     private @Nullable Long behindSince;
 
     FileKeeper(FileDefinition file, RosterClient client, LongSupplier nanoTime) {
@@ -58,7 +58,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         return report;
     }
 
-    /** Returns how many services are in the file with instances that they have no more. */
+    /** Returns how many services are rendered with instances that they no longer have. */
     int keptServices() {
         return keptServices;
     }
@@ -100,7 +100,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    /** Keeps the file current until the thread is interrupted, and tells of each attempt. */
+    /** Keeps the file current until the thread is interrupted, and reports each attempt. */
     void keep(Consumer<FileReport> told) throws InterruptedException {
         while (true) {
             begin();
@@ -116,7 +116,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    // The edge of the thread: what nobody foresaw must not leave the file as it is for good.
+    // Top of the thread: an unexpected exception must not stop the file's updates for good.
     private FileReport attempt() throws InterruptedException {
         try {
             return apply(inputs.render(!destination.exists()));
@@ -128,7 +128,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    /** Renders the file once, as soon as the servers have told what it needs. */
+    /** Renders the file once, as soon as its inputs have arrived from the servers. */
     FileReport once(Duration patience) throws InterruptedException {
         try {
             return apply(awaitContent(patience));
@@ -137,7 +137,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    /** Does what {@link #once} does up to the content, and neither writes nor runs anything. */
+    /** Dry run of {@link #once}: renders the content, but writes and runs nothing. */
     Renderer.Preview preview(Duration patience) throws InterruptedException {
         try {
             String content = awaitContent(patience);
@@ -195,7 +195,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
             if (attempted == null) {
                 attempted = waiting;
             } else {
-                // The older one holds back what this one does, and ends with the same success.
+                // The older hold covers this one too, and is released by the same success.
                 release(waiting);
             }
             waiting = null;
@@ -220,7 +220,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    /** Waits for the schedule, or until the server begins to refuse the stream. */
+    /** Waits until an attempt is due, or the server starts rejecting the stream. */
     private void awaitDue(boolean refusedBefore) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -252,7 +252,7 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         }
     }
 
-    /** Stops following. For the thread that has rendered. */
+    /** Stops watching. Call it from the rendering thread. */
     @Override
     public void close() {
         inputs.close();

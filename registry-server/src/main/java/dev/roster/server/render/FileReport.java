@@ -4,33 +4,33 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * What came of the last attempt to bring a file up to date.
+ * The result of the last attempt to update a file.
  *
  * @param name that of its definition, without the extension
  * @param path where it is written
  * @param outcome what happened
- * @param text the same for a person, with what to do; it has nothing of the content of a private file
+ * @param text a readable message with what to do; never quotes the content of a private file
  */
 public record FileReport(String name, Path path, Outcome outcome, String text) {
 
     /** How an attempt ends. */
     public enum Outcome {
-        /** Something that the template reads has not been told by a server yet. */
+        /** An input of the template has not arrived from a server yet. */
         WAITING,
         /** The file is as it should be already. */
         UNCHANGED,
-        /** The file was replaced, and the command after it has succeeded. */
+        /** The file was replaced, and the reload command succeeded. */
         WRITTEN,
         /** The template gave no content; the file is as it was. */
         TEMPLATE_FAILED,
-        /** The content was refused by the check; the file is as it was. */
+        /** The check command rejected the content; the file is unchanged. */
         CHECK_FAILED,
         /** The file could not be read or replaced. */
         WRITE_FAILED,
-        /** The file was replaced, but the command after it has failed. */
+        /** The file was replaced, but the reload command failed. */
         RELOAD_FAILED;
 
-        /** Tells whether the file's reader has what the servers have told. */
+        /** Returns whether the file's reader has the latest data from the servers. */
         public boolean isCurrent() {
             return this == UNCHANGED || this == WRITTEN;
         }

@@ -27,13 +27,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed template. It reaches what {@link TemplateFunctions} give it and the templates beside it, and nothing else. */
+/** A parsed, sandboxed template. It can reach only {@link TemplateFunctions} and the templates beside it. */
 final class FileTemplate {
 
-    /** Sixteen of the largest documents; more comes of a loop without an end. */
+    /** Sixteen times the largest document; more indicates an endless loop. */
     static final int MAX_CHARACTERS = 16 * 1024 * 1024;
 
-    /** For a run that is interrupted to end. One that is within a regular expression does not notice. */
+    /** How long to wait for an interrupted run. One inside a regular expression ignores the interrupt. */
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(1);
 
     private final GuardedOutput output;
@@ -44,7 +44,7 @@ final class FileTemplate {
      * Parses a template.
      *
      * @param sources by name: its own, and all that it may include
-     * @throws InvalidDefinitionException if it is none
+     * @throws InvalidDefinitionException if the template has a syntax error
      */
     FileTemplate(Path folder, Map<String, String> sources, String name, Syntax syntax) throws IOException {
         output = new GuardedOutput(syntax);
@@ -78,7 +78,7 @@ final class FileTemplate {
         }
     }
 
-    /** Returns the content of the file. The inputs are asked by another thread, which asks no more when this returns. */
+    /** Renders the content. The inputs are read on another thread, which stops reading before this returns. */
     String render(Inputs inputs, Duration limit) throws RenderFailure, InterruptedException {
         if (lastRun != null && lastRun.isAlive()) {
             throw failure(template.getName() + " still runs, though it was stopped. Look at its regular expressions");
@@ -136,7 +136,9 @@ final class FileTemplate {
         };
     }
 
-    /** Has the loops of each template, included ones too, end when their thread is interrupted. FreeMarker has no setting for that. */
+    /**
+     * Creates the loops of all templates, including included ones, interruptible. FreeMarker has no setting for this.
+     */
     private static final class Interruptible extends Configuration {
         private final Set<Template> prepared = new HashSet<>();
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of the keys that a watch tells. Safe for use by several threads. */
+/** A local copy of watched keys. Thread-safe. */
 final class FollowedKeys implements KeyListener, AutoCloseable {
     private final Runnable onChange;
     private final SortedMap<String, KeyEntry> entries = new TreeMap<>();
@@ -25,7 +25,7 @@ final class FollowedKeys implements KeyListener, AutoCloseable {
         this.watch = watching.apply(this);
     }
 
-    /** Returns the keys in their order; empty until a server has told them. */
+    /** Returns the keys in order; empty until the first snapshot arrives. */
     synchronized Optional<List<KeyEntry>> current() throws TemplateError {
         if (refusal != null && !watch.status().connected()) {
             throw new TemplateError("the server refuses the keys: " + refusal.getMessage());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.Writer;
 import org.jspecify.annotations.Nullable;
 
-/** What FreeMarker passes every {@code ${…}} through: where its own formats escape, this one refuses. */
+/** The FreeMarker output format for every {@code ${…}}. It rejects unsafe values instead of escaping them. */
 final class GuardedOutput extends CommonMarkupOutputFormat<GuardedOutput.Written> {
     private final Syntax syntax;
 

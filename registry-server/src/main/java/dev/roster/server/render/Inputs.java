@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a template reads. A namespace that is null is that of the client. */
+/** The data that a template reads. A null namespace means the client's. */
 interface Inputs {
 
     /** Returns the instances of a service that are to be called, by id. */
@@ -20,6 +20,6 @@ interface Inputs {
 
     Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateError;
 
-    /** Returns the keys that begin alike, in their order. */
+    /** Returns the keys with a prefix, in order. */
     List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateError;
 }

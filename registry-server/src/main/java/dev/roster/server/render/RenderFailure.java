@@ -2,7 +2,7 @@ package dev.roster.server.render;
 
 import dev.roster.server.render.FileReport.Outcome;
 
-/** Ends an attempt. Its message may be told to anybody; its detail may quote the content, and is as private as the file. */
+/** A failed attempt. Its message is safe to log; its detail may quote the content and is as private as the file. */
 final class RenderFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

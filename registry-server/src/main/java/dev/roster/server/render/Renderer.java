@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the files of a folder of definitions current. Each has a thread of its own, so that one whose command hangs delays no
- * other. It never blocks the listeners of the client, which others may use as well. Safe for use by several threads.
+ * Keeps the files of a folder of definitions current. Each file has its own thread, so a hanging command delays no
+ * other. Never blocks the client's listeners, which may be shared. Thread-safe.
  */
 public final class Renderer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Renderer.class);
 
-    /** For a thread to kill its command and clear up. */
+    /** How long a thread gets to kill its command and clean up. */
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(5);
 
     private final RosterClient client;
@@ -35,7 +35,7 @@ public final class Renderer implements AutoCloseable {
     private final List<Meter> meters = new ArrayList<>();
 
     /**
-     * What a file would be.
+     * The result of a dry run.
      *
      * @param report what would happen, as far as that is known without running a command
      * @param content empty if there would be none
@@ -48,7 +48,7 @@ public final class Renderer implements AutoCloseable {
     }
 
     /**
-     * Reads the definitions and begins, without waiting for a server. What happens is logged.
+     * Reads the definitions and starts, without waiting for a server. Results are logged.
      *
      * @param client to be closed by the caller, after this
      * @throws InvalidDefinitionException if a definition or a template can't be used; then nothing has begun
@@ -58,9 +58,9 @@ public final class Renderer implements AutoCloseable {
     }
 
     /**
-     * Begins as {@link #start(Path, RosterClient, MeterRegistry)} does.
+     * Starts like {@link #start(Path, RosterClient, MeterRegistry)}.
      *
-     * @param news told of each write and each other outcome that differs from the one before, by the thread of the file
+     * @param news called on the file's thread for each write, and for each other outcome that differs from the last
      */
     public static Renderer start(Path folder, RosterClient client, MeterRegistry meters, Consumer<FileReport> news) {
         Renderer renderer = new Renderer(client, meters);
@@ -72,9 +72,9 @@ public final class Renderer implements AutoCloseable {
     }
 
     /**
-     * Brings each file up to date once, in the order of their names, and tries nothing again.
+     * Updates each file once, in name order, without retries.
      *
-     * @param patience how long a file waits for the servers; once one has waited in vain, the others do not
+     * @param patience how long a file waits for the servers; after one timeout, the remaining files do not wait
      * @throws InvalidDefinitionException if a definition or a template can't be used; then nothing was written
      */
     public static List<FileReport> once(Path folder, RosterClient client, Duration patience)
@@ -104,7 +104,7 @@ public final class Renderer implements AutoCloseable {
         return before.stream().anyMatch(report -> report.outcome() == Outcome.WAITING) ? Duration.ZERO : patience;
     }
 
-    /** Returns how each file is doing, in the order of their names. Never blocks. */
+    /** Returns the status of each file, in name order. Never blocks. */
     public List<FileReport> reports() {
         return keepers.stream().map(FileKeeper::report).toList();
     }
@@ -132,7 +132,7 @@ public final class Renderer implements AutoCloseable {
         })));
     }
 
-    /** Every file waits for a moment when it reads something new: that is worth telling only while the servers are away. */
+    /** Every file waits briefly for a new input; that is reported only while the servers are unreachable. */
     private boolean isNews(FileReport report, FileReport before) {
         return switch (report.outcome()) {
             case WRITTEN -> true;
@@ -157,7 +157,7 @@ public final class Renderer implements AutoCloseable {
         }
     }
 
-    /** Stops, and leaves the files as they are. A command that runs is killed; a reload is made up for at the next start. */
+    /** Stops and leaves the files as they are. A running command is killed; a pending reload runs at the next start. */
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);

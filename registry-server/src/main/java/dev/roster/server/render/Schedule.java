@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * When a file is to be rendered next: when changes have paused, or have gone on for too long, and again after a failure. Times are
- * nanoseconds of one clock. Not safe for several threads.
+ * Schedules the rendering of a file: debounces changes up to a maximum delay, and retries failures with backoff. Times
+ * are nanoseconds of one clock. Not thread-safe.
  */
 final class Schedule {
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
@@ -32,7 +32,7 @@ final class Schedule {
         changed = true;
     }
 
-    /** Notes that an attempt begins, which takes in all changes so far. */
+    /** Records the start of an attempt, which covers all changes so far. */
     void begun() {
         changed = false;
     }
@@ -46,7 +46,7 @@ final class Schedule {
         failedAt = now;
     }
 
-    /** Tells whether there are changes that no attempt has taken in. */
+    /** Returns whether there are changes that no attempt has covered. */
     boolean hasChanges() {
         return changed;
     }
@@ -54,7 +54,7 @@ final class Schedule {
     /** Returns how long it is until the next attempt, 0 if that is due; empty if there is no reason for one. */
     OptionalLong left(long now) {
         if (changed) {
-            // A change may be the cure, so it does not wait for the retry.
+            // A change may fix the failure, so it does not wait for the retry.
             return OptionalLong.of(Math.max(0, Math.min(minWait - (now - lastChange), maxWait - (now - firstChange))));
         }
         return retryPause == 0 ? OptionalLong.empty() : OptionalLong.of(Math.max(0, retryPause - (now - failedAt)));

@@ -10,29 +10,30 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A command of a definition, run by {@code /bin/sh}. Nothing is ever put into its text: it learns of the file by a variable.
+ * A command of a definition, run by {@code /bin/sh}. Nothing is interpolated into it; it gets the file's path in an
+ * environment variable.
  *
  * @param folder where it runs
- * @param timeout after which it is killed, with all that it has started
+ * @param timeout after which it is killed with all its descendants
  */
 record ShellCommand(String script, Path folder, Duration timeout) {
 
-    /** Of what it says, so much is kept: the complaint of a check is at the beginning. */
+    /** How much output is kept; a check's error message comes first. */
     private static final int MAX_OUTPUT_BYTES = 4096;
 
-    /** A daemon that it has started may keep its output open for ever. */
+    /** How long to wait for output after the exit; a daemon that it started may keep the pipe open. */
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
     /**
-     * Runs it to its end.
+     * Runs the command and waits for it.
      *
      * @param role what it is called in messages
-     * @param outcome of the failure, if it does not end with 0 in time
+     * @param outcome the outcome to report unless it exits with 0 in time
      */
     void run(Path file, String role, Outcome outcome) throws RenderFailure, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", script).directory(folder.toFile())
                 .redirectErrorStream(true).redirectInput(Path.of("/dev/null").toFile());
-        // The settings of this process, among which its credentials may be.
+        // These are this process's settings, which may include credentials.
         builder.environment().keySet().removeIf(name -> name.startsWith("ROSTER_"));
         builder.environment().put("FILE", file.toString());
         Process process;
@@ -71,7 +72,7 @@ record ShellCommand(String script, Path folder, Duration timeout) {
                 said.write(buffer, 0, Math.min(length, MAX_OUTPUT_BYTES - said.size()));
             }
         } catch (IOException _) {
-            // What it has said so far is kept.
+            // The output so far is kept.
         }
     }
 }

@@ -5,16 +5,16 @@ import dev.roster.server.config.format.TextQuotes;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** How the reader of a file takes its characters, and so what a value may have and how it is quoted. */
+/** The syntax of a rendered file, which determines the safe characters and how values are quoted. */
 enum Syntax {
     NGINX, HAPROXY, ENV, JSON, YAML, TOML, PROPERTIES, TEXT;
 
-    /** Ends no word, quote or line and begins no variable or comment, be it within quotes or outside. */
+    /** Characters that cannot end a word, quote or line, or start a variable or comment, quoted or not. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._:/@+\\[\\]-]*");
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
 
-    /** Returns a value that is to be written as it is. */
+    /** Returns a value to be written unquoted, if that is safe. */
     String plain(String value) throws TemplateError {
         if (this == TEXT) {
             return line(value);
@@ -26,13 +26,13 @@ enum Syntax {
         return value;
     }
 
-    /** Returns a value as one word of this syntax, quotes and all. */
+    /** Returns a value as one quoted word of this syntax. */
     String quote(String value) throws TemplateError {
         return switch (this) {
             case NGINX -> '"' + without('$', line(value)).replaceAll("[\"\\\\]", "\\\\$0") + '"';
             // A percent sign begins an expression wherever HAProxy expects a format, whatever the quotes.
             case HAPROXY -> "'" + without('%', line(value)).replace("'", "'\\''") + "'";
-            // Within single quotes the readers of such files differ about backslashes, and none can have that quote.
+            // Parsers disagree about backslashes in single quotes, and none allows a single quote there.
             case ENV -> line(value).contains("'") || value.contains("\\")
                     ? '"' + value.replaceAll("[\"\\\\$`]", "\\\\$0") + '"'
                     : "'" + value + "'";

@@ -4,7 +4,7 @@ import freemarker.template.TemplateModelException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Stops a template, in words that quote no value. */
+/** A template failure whose message quotes no value. */
 final class TemplateError extends TemplateModelException {
     private static final long serialVersionUID = 1L;
 

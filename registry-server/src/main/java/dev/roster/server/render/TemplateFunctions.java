@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of templates. They answer in maps, lists and texts, in an order that depends on the data alone. */
+/** The functions available to templates. They return maps, lists and strings in a deterministic order. */
 final class TemplateFunctions {
 
-    /** The share of the heaviest instance: within what nginx and HAProxy take as a weight. */
+    /** The share of the instance with the highest weight; a valid weight for nginx and HAProxy. */
     private static final int FULL_SHARE = 100;
 
-    /** What a caller without the right to read secrets is told in place of one. */
+    /** What replaces a secret for a caller without the right to read it. */
     private static final String MASKED = "{cipher}***";
 
     private final Inputs inputs;
@@ -66,7 +66,7 @@ final class TemplateFunctions {
     private static void add(Map<String, TemplateMethodModelEx> all, String function, Lookup lookup) {
         all.put(function, arguments -> {
             if (Thread.currentThread().isInterrupted()) {
-                // A run that was given up: the inputs belong to the file's own thread again.
+                // An abandoned run: the inputs belong to the file's own thread again.
                 throw new TemplateError("the template was stopped");
             }
             if (arguments.isEmpty() || arguments.size() > 2) {
@@ -95,7 +95,7 @@ final class TemplateFunctions {
         };
     }
 
-    /** Returns an instance that the template was given and that has this value, so that a person knows whom to ask. */
+    /** Returns an instance given to the template that has this value, so that the error can name its source. */
     Optional<Instance> ownerOf(String value) {
         return given.stream().filter(instance -> instance.metadata().containsValue(value)
                 || instance.metadata().containsKey(value) || instance.tags().contains(value)
@@ -164,7 +164,10 @@ final class TemplateFunctions {
         return values;
     }
 
-    /** Returns a text, or what fails as soon as a template looks at it: once it is transformed, the mask can't be told. */
+    /**
+     * Returns the text or, if it is masked, a value that fails on use; after a transformation the mask would go
+     * unnoticed.
+     */
     private static Object unlessMasked(String text) {
         TemplateScalarModel masked = () -> {
             throw new TemplateError("a secret is masked. Use a token that may read the secrets of its namespace");
@@ -180,7 +183,7 @@ final class TemplateFunctions {
         return value;
     }
 
-    /** Makes {@code DB_HOSTS_0} of {@code db.hosts[0]}. */
+    /** Converts {@code db.hosts[0]} to {@code DB_HOSTS_0}. */
     private static String envName(String name) {
         String letters = name.replace("]", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
         return letters.isEmpty() || Character.isDigit(letters.charAt(0)) ? "_" + letters : letters;

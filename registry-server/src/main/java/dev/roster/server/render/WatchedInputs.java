@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows whatever the template of one file reads, from when it first does until it does no more. What has not been told yet reads
- * as nothing, so that one run finds all that is needed; the content of such a run is dropped. For one thread at a time.
+ * Watches whatever one file's template reads, for as long as it reads it. Inputs that have not arrived read as empty,
+ * so that one run discovers them all; such a run's content is discarded. Not thread-safe.
  */
 final class WatchedInputs implements Inputs, AutoCloseable {
 
@@ -42,7 +42,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     private final Map<Name, FollowedKeys> keys = new HashMap<>();
     private final Map<Name, List<Instance>> lastCallable = new HashMap<>();
 
-    /** Of the run at hand. One state for each name, however often the template asks. */
+    /** Per run: one state for each name, however often the template reads it. */
     private final Map<Name, Optional<ServiceInstances>> servicesRead = new HashMap<>();
     private final Map<Name, Optional<ConfigState>> configsRead = new HashMap<>();
     private final Map<Name, List<KeyEntry>> keysRead = new HashMap<>();
@@ -50,7 +50,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     private final Set<String> kept = new TreeSet<>();
     private boolean lastGoodWillDo;
 
-    /** Is told of changes, by threads of the client. */
+    /** Notified of changes, on the client's threads. */
     interface Changes {
         void changed();
 
@@ -74,7 +74,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     /**
      * Runs the template, and returns the content.
      *
-     * @param withLastGood whether what an earlier run of the client left on disk will do; a file that is there may be newer
+     * @param withLastGood whether the client's disk cache is acceptable; an existing file may be newer than that
      */
     String render(boolean withLastGood) throws RenderFailure, InterruptedException {
         lastGoodWillDo = withLastGood;
@@ -93,7 +93,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
             content = file.template().render(this, file.timeout());
         } catch (RenderFailure e) {
             requireTold();
-            // Its services are still in the file that stays, and their drains have to wait for it.
+            // Keep watching the services: they are still in the old file, and their drains must wait for it.
             dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
             dropUnread(configs, configsRead.keySet(), Watched::close);
             throw e;
@@ -110,13 +110,17 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         return content;
     }
 
-    /** Tells whether the file depends on a stream that the server refuses, of which the client tells no listener. */
+    /**
+     * Returns whether the file depends on a stream that the server rejects; the client tells no listener about that.
+     */
     boolean isStreamRefused() {
         return !(services.isEmpty() && configs.isEmpty())
                 && client.watch().status().failure() instanceof RosterRejectedException;
     }
 
-    /** Frees the stream of names that were followed while no server could be asked, or whose right was taken away since. */
+    /**
+     * Removes forbidden names from the stream: those added while no server was reachable, or whose access was revoked.
+     */
     private static <T> void dropForbidden(Map<Name, Watched<T>> followed, Consumer<Name> asking) {
         for (Name name : List.copyOf(followed.keySet())) {
             try {
@@ -124,7 +128,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
             } catch (RosterRejectedException _) {
                 Objects.requireNonNull(followed.remove(name)).close();
             } catch (RosterException _) {
-                // The server has gone meanwhile: the next run asks again.
+                // The server became unreachable; the next run tries again.
                 return;
             }
         }
@@ -138,7 +142,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         var _ = in(name).configs().find(name.name());
     }
 
-    /** Returns the services that the last run has rendered with instances that they had before. */
+    /** Returns the services that the last run rendered with their previous instances. */
     Set<String> kept() {
         return new TreeSet<>(kept);
     }
@@ -178,7 +182,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         return callable;
     }
 
-    /** Chooses as the load-balancing table of the server does. */
+    /** Selects instances like the server's load-balancing table. */
     static List<Instance> callable(ServiceInstances service) {
         List<Instance> serving = byId(service).stream().filter(instance -> instance.status().isHealthy()
                 || (service.protection().active() && instance.status() == InstanceStatus.DOWN)).toList();
@@ -236,7 +240,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         return state;
     }
 
-    /** One name that the caller may not read would have the server refuse the stream, which all files share. */
+    /** One forbidden name would make the server reject the stream that all files share. */
     private void requireAllowed(Name name, Runnable asking) throws TemplateError {
         RosterException failure = client.watch().status().failure();
         if (failure != null && !(failure instanceof RosterRejectedException)) {
@@ -247,7 +251,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         } catch (RosterRejectedException e) {
             throw new TemplateError("the server refuses the " + name + ": " + e.getMessage());
         } catch (RosterException _) {
-            // No server is there to ask. The stream waits for one, and its status says why.
+            // No server is reachable. The stream waits for one, and its status gives the reason.
         }
     }
 

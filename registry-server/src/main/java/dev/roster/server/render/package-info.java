@@ -1,8 +1,8 @@
 /**
- * Writes files for programs that read nothing else, from services, configuration and keys, and keeps them current.
+ * Renders files from services, configuration and keys, and keeps them current, for programs that read only files.
  *
- * <p>Offers {@link dev.roster.server.render.Renderer}. It runs on the host of those programs and is a client of the servers like
- * any other. Templates and commands are the host's own; everything that comes from the servers is data, and is not trusted.
+ * <p>Offers {@link dev.roster.server.render.Renderer}. It runs on the host of those programs as an ordinary client.
+ * Templates and commands are local; everything from the servers is untrusted data.
  */
 @NullMarked
 package dev.roster.server.render;
