@@ -15,7 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
-/** A backup in a file that was read from end to end and is whole. */
+/** A backup file that has been read completely and validated. */
 public final class BackupFile {
     private final Path path;
     private final BackupReader.Contents contents;
@@ -26,26 +26,26 @@ public final class BackupFile {
     }
 
     /**
-     * Reads a file from end to end.
+     * Reads and validates a file.
      *
-     * @throws UnusableBackupException if it is not a whole backup that this version knows
+     * @throws UnusableBackupException if it is not a complete backup in a format that this version knows
      * @throws IOException if it can't be read
      */
     public static BackupFile check(Path path) throws IOException {
         return check(path, path.toString());
     }
 
-    /** Reads a file from end to end, which messages call by a name. */
+    /** Reads and validates a file, using the given name in messages. */
     public static BackupFile check(Path path, String name) throws IOException {
         return check(path, name, DataVersion.NEWEST);
     }
 
-    /** Does so for a program that knows a data version. */
+    /** Validates against the newest data version that a program knows. */
     static BackupFile check(Path path, String name, DataVersion known) throws IOException {
         return check(path, name, known, _ -> {});
     }
 
-    /** Does so, and tells every key; what was told is worth nothing if this throws. */
+    /** Also passes every key to a consumer, which must discard them if this throws. */
     static BackupFile check(Path path, String name, DataVersion known, Consumer<KeyValue> keys) throws IOException {
         switch (identify(path)) {
             case FOREIGN -> throw new UnusableBackupException(name + " is not a backup of Roster.",
@@ -82,7 +82,7 @@ public final class BackupFile {
     }
 
     /**
-     * Puts a file in place so that after a crash it is there wholly or not at all.
+     * Moves a file into place atomically and durably.
      *
      * @param written the file, in the same directory
      */
@@ -97,17 +97,15 @@ public final class BackupFile {
         }
     }
 
-    /** Returns where it is. */
     public Path path() {
         return path;
     }
 
-    /** Returns what it holds. */
     public BackupReader.Contents contents() {
         return contents;
     }
 
-    /** Returns what tells this backup from others: its revision and its seal. */
+    /** Returns the id of this backup: its revision and its seal. */
     public String id() {
         return "%d-%08x".formatted(contents.header().revision().value(), contents.seal());
     }
@@ -120,10 +118,10 @@ public final class BackupFile {
         private final boolean newer;
 
         /**
-         * Makes the exception.
+         * Creates the exception.
          *
          * @param reason what is wrong with the file
-         * @param action what to do about it
+         * @param action what the operator should do about it
          */
         UnusableBackupException(String reason, String action) {
             this(reason, action, false);
@@ -135,12 +133,12 @@ public final class BackupFile {
             this.newer = newer;
         }
 
-        /** Tells whether the file may well be sound, for a newer program. */
+        /** Returns whether the file may be valid for a newer version. */
         public boolean isNewer() {
             return newer;
         }
 
-        /** Returns what to do about it. */
+        /** Returns what the operator should do. */
         public String action() {
             return action;
         }

@@ -11,8 +11,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * What may follow the seal of a backup: zeros up to a multiple of 512 bytes, and the SHA-256 of all before it. {@code etcdctl snapshot save}
- * keeps no file that ends otherwise.
+ * The optional trailer after a backup's seal: zero padding to a multiple of 512 bytes, then the SHA-256 of everything
+ * before. {@code etcdctl snapshot save} rejects files without it.
  */
 public final class BackupTrailer {
 
@@ -23,12 +23,12 @@ public final class BackupTrailer {
 
     private BackupTrailer() {}
 
-    /** Adds it to a file that holds a backup. */
+    /** Appends the trailer to a backup file. */
     public static void append(Path file) throws IOException {
         Files.write(file, of(file, Files.size(file)), StandardOpenOption.APPEND);
     }
 
-    /** Tells whether what is left of a file behind its seal is the right trailer, or nothing. */
+    /** Returns whether the rest of the file after the seal is a valid trailer or empty. */
     static boolean isRightOrAbsent(Path file, InputStream behindSeal) throws IOException {
         byte[] rest = behindSeal.readNBytes(BLOCK_BYTES + DIGEST_BYTES);
         return rest.length == 0 || Arrays.equals(rest, of(file, Files.size(file) - rest.length));

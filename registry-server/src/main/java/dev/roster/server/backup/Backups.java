@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes backups: the whole state at one revision that shows all that was acknowledged before. */
+/** Takes backups: the whole state at one revision that includes all acknowledged writes. */
 public final class Backups {
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -32,7 +32,6 @@ public final class Backups {
     private final ClusterView cluster;
     private final InstantSource clock;
 
-    /** Makes backups of a store. */
     public Backups(Store store, ClusterView cluster, InstantSource clock) {
         this.store = store;
         this.cluster = cluster;
@@ -46,7 +45,7 @@ public final class Backups {
      */
     public Backup begin() {
         ReadView view = Outcome.await(store.linearizableView());
-        // After the view: a key whose lease has ended since is left out, as it is gone by now.
+        // Read after the view: a key whose lease has expired since is left out, as it is gone by now.
         List<Lease> leases = store.leases();
         DataVersion dataVersion = store.dataVersion();
         String origin = cluster.state().members().stream().map(ClusterMember::id).collect(Collectors.joining(", "));
@@ -67,13 +66,12 @@ public final class Backups {
             this.leases = leases;
         }
 
-        /** Returns the same, which says to be so many revisions later: the store that it is restored into goes on behind that. */
+        /** Returns a copy with its revision bumped, so that a store restored from it continues after that revision. */
         public Backup ahead(long revisions) {
             return new Backup(new BackupHeader(header.origin(), new Revision(header.revision().value() + revisions),
                     header.time()), dataVersion, view, leases);
         }
 
-        /** Returns the revision that it shows. */
         public long revision() {
             return header.revision().value();
         }
@@ -84,7 +82,7 @@ public final class Backups {
         }
 
         /**
-         * Shows the leases and keys that belong into it, from the store and not from what was written.
+         * Passes the backup's leases and keys to a sink, reading the store rather than the written file.
          *
          * @throws dev.roster.server.store.StoreException.RevisionCompactedException as {@link #writeTo} does
          */
@@ -103,10 +101,10 @@ public final class Backups {
         }
 
         /**
-         * Writes it while the store goes on.
+         * Writes the backup while the store keeps running.
          *
-         * @throws dev.roster.server.store.StoreException.RevisionCompactedException if it takes longer than the history reaches back; what
-         *     was written has no seal then
+         * @throws dev.roster.server.store.StoreException.RevisionCompactedException if it takes longer than the history
+         *     reaches back; what was written has no seal then
          */
         public void writeTo(OutputStream output) throws IOException {
             DataOutputStream data = new DataOutputStream(new BufferedOutputStream(output, BUFFER_BYTES));

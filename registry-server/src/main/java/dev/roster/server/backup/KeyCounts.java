@@ -7,8 +7,8 @@ import dev.roster.server.store.ReadView;
 import java.util.List;
 
 /**
- * Counts what people know a state by, from its keys in their order. The beginnings of the keys are stored forms of the features,
- * the same in backups of every version. For one thread.
+ * Counts services, instances, items, users and keys from the store's keys, in order. The key prefixes are part of the
+ * stored format and the same in backups of every version. Not thread-safe.
  */
 public final class KeyCounts {
 
@@ -53,7 +53,7 @@ public final class KeyCounts {
             users++;
             hasUser |= key.equals(wantedUser);
         } else if (key.startsWith(KEYS)) {
-            // kv/<namespace>/<tree>/ begins a key of a client; kv/<namespace>/<tree>! begins what the tree notes for itself.
+            // Client keys begin with kv/<namespace>/<tree>/, internal ones with kv/<namespace>/<tree>!.
             int tree = key.indexOf('/', KEYS.size()) + 1;
             int slash = key.indexOf('/', tree);
             int mark = key.indexOf('!', tree);
@@ -73,7 +73,6 @@ public final class KeyCounts {
         return services;
     }
 
-    /** Returns how many instances there are. */
     public long instances() {
         return instances;
     }
@@ -88,12 +87,11 @@ public final class KeyCounts {
         return keys;
     }
 
-    /** Returns how many users there are. */
     public long users() {
         return users;
     }
 
-    /** Tells whether the user that was looked for is among them. */
+    /** Returns whether the user that was looked for is among them. */
     public boolean hasUser() {
         return hasUser;
     }

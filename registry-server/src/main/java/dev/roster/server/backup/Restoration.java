@@ -27,24 +27,24 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * Brings backups back. The file goes into the store in parts, each a write like any other, and then one command replaces
- * the state by it on every member at once. Until then nothing has changed, whatever fails.
+ * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
+ * on all members atomically. A failure before that changes nothing.
  *
- * <p>Keys: {@code cluster/restore/part/<id>/<number>} while a restoration is under way, and {@code cluster/restore/done} with
- * the id of what was restored last. No backup holds them.
+ * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, and {@code cluster/restore/done} with the id of
+ * the last restored backup. Backups exclude these keys.
  */
 public final class Restoration {
 
-    /** Begins all keys of restorations. */
+    /** The prefix of all restore keys. */
     static final Key AREA = Key.of("cluster/restore/");
 
-    /** Where it stands what was restored last. */
+    /** Holds the id of the last restored backup. */
     private static final Key DONE = Key.of("cluster/restore/done");
 
     /** Bytes of one part: a log entry of the usual size. */
     private static final int PART_BYTES = 256 * 1024;
 
-    /** Largest file that is taken from a caller: as much state as a member can hold beside it. */
+    /** Maximum upload size: as much state as a member can hold beside its own. */
     public static final long MAX_RECEIVED_BYTES = 1L << 30;
 
     private final Store store;
@@ -55,7 +55,7 @@ public final class Restoration {
     /**
      * Restores into a store.
      *
-     * @param directory where files are kept that callers send, until they are restored
+     * @param directory where uploaded files are kept until they are restored
      * @param maxBytes how much memory keys, values and leases may take
      */
     public Restoration(Store store, Path directory, long maxBytes) {
@@ -65,7 +65,7 @@ public final class Restoration {
     }
 
     /**
-     * Takes a backup from a caller, checks it wholly, and replaces the state by it.
+     * Receives a backup, validates it completely, and replaces the state with it.
      *
      * @return what was restored, empty if another restoration is under way
      * @throws UnusableBackupException if it can't be restored
@@ -75,11 +75,11 @@ public final class Restoration {
     }
 
     /**
-     * Takes a backup from a caller, checks it wholly, and tells what it holds. Nothing is changed, and the file is not kept.
+     * Receives and validates a backup, and reports its contents. Nothing is changed, and the file is not kept.
      *
      * @param user name of a user to look for
      * @return empty if a restoration or another inspection is under way
-     * @throws UnusableBackupException if it is not whole, or too large to be restored
+     * @throws UnusableBackupException if it is incomplete, or too large to be restored
      */
     public Optional<Inspection> inspect(InputStream backup, String user) throws IOException {
         return withFile(backup, file -> {
@@ -134,7 +134,7 @@ public final class Restoration {
      */
     record Holding(Optional<String> last, boolean isEmpty) {}
 
-    /** Looks at the store, at one revision that shows all that was acknowledged before. */
+    /** Reads the restore state linearizably. */
     Holding look() {
         ReadView view = Outcome.await(store.linearizableView());
         return new Holding(view.find(DONE).map(KeyValue::value).map(Value::utf8),
@@ -145,10 +145,11 @@ public final class Restoration {
      * Replaces the state.
      *
      * @param file what to restore
-     * @param ontoEmpty whether to refuse when there is something in the store
-     * @throws dev.roster.server.store.StoreException.InvalidCommandException if {@code ontoEmpty} and there is, with the field {@code store}
-     * @throws UnusableBackupException if not all members know its form, or it takes more memory than there may be: every
-     *     member would run out of it
+     * @param ontoEmpty whether to fail unless the store is empty
+     * @throws dev.roster.server.store.StoreException.InvalidCommandException if {@code ontoEmpty} and it is not, with
+     *     the field {@code store}
+     * @throws UnusableBackupException if not all members know its data version, or it exceeds the memory limit, which
+     *     would exhaust every member
      * @throws StoreException for the reasons of any write
      */
     public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
@@ -182,7 +183,7 @@ public final class Restoration {
         }
     }
 
-    /** Has all members agree that they know the data of a backup, and tells whether they do. */
+    /** Asks the members to agree on the backup's data version, and returns whether they do. */
     boolean isKnownByAll(BackupFile file) {
         try {
             Outcome.await(store.agreeOn(file.contents().dataVersion()));
@@ -207,15 +208,15 @@ public final class Restoration {
         try {
             Outcome.await(store.commit(Txn.of(new DeleteKeys(KeyRange.prefix(prefix)).withoutPrevious())));
         } catch (StoreException e) {
-            // They cost memory and nothing else, and the failure that led here is the one to tell.
+            // Leftover parts only cost memory, and the original failure is the one to report.
         }
     }
 
     /**
-     * What a backup holds, beside what it would replace.
+     * The contents of a backup, compared with the state that it would replace.
      *
-     * @param origin whose state it is, for people: the members of the cluster
-     * @param revision the revision that it shows
+     * @param origin the members of the source cluster, for display
+     * @param revision the backup's revision
      * @param time when it was made
      * @param inBackup what it holds
      * @param inCluster what this member holds now
@@ -223,9 +224,9 @@ public final class Restoration {
     public record Inspection(String origin, long revision, Instant time, KeyCounts inBackup, KeyCounts inCluster) {}
 
     /**
-     * What was restored, for edges, which do not know the store.
+     * The result of a restore, for edges, which do not see store types.
      *
-     * @param origin whose state it was, for people: the members of the cluster
+     * @param origin the members of the source cluster, for display
      * @param backupRevision the revision that the backup showed
      * @param backupTime when it was made
      * @param revision the revision of the store now

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A backup in the data directory of a member that has not started yet: what its cluster begins with. The member that leads
- * restores it into the empty store; the others that have the same file see that it is done. Nobody drops the file before.
+ * A backup placed in a member's data directory before its first start, to seed the cluster. The leader restores it into
+ * the empty store; other members with the same file see that it is done. No member deletes the file before then.
  */
 public final class RestoreSeed {
 
@@ -33,29 +33,28 @@ public final class RestoreSeed {
     /** How an attempt went. */
     public enum Attempt {
 
-        /** There is nothing to restore (any more). */
+        /** There is nothing to restore. */
         SETTLED,
 
         /** There is no leader yet, or another member has to do it: try again soon. */
         WAITING,
 
-        /** An operator has to do something first, which the log says. */
+        /** An operator must act first; the log says how. */
         REFUSED
     }
 
-    /** Makes the seed of a member. */
     public RestoreSeed(Path dataDirectory, Restoration restoration, ClusterView cluster) {
         this.file = dataDirectory.resolve(FILE);
         this.restoration = restoration;
         this.cluster = cluster;
     }
 
-    /** Tells whether there is nothing to restore (any more). */
+    /** Returns whether there is nothing to restore. */
     public boolean isSettled() {
         return settled;
     }
 
-    /** Does what can be done now. May take as long as it takes to write the backup to the log. */
+    /** Attempts the restore. May block for as long as it takes to write the backup to the log. */
     public Attempt attempt() {
         if (!Files.exists(file)) {
             settled = true;
@@ -77,7 +76,7 @@ public final class RestoreSeed {
         }
     }
 
-    /** Does so with the backup that is there. */
+    /** Attempts the restore of a validated backup. */
     Attempt attempt(BackupFile backup) throws IOException {
         Restoration.Holding now = restoration.look();
         if (!now.last().equals(Optional.of(backup.id()))) {

@@ -12,7 +12,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the body of an answer on as it comes, up to a size. Its result is the number of bytes. */
+/** Streams a response body to an output, up to a size limit. Its result is the number of bytes. */
 final class BoundedBody implements HttpResponse.BodySubscriber<Long> {
     private final CompletableFuture<Long> result = new CompletableFuture<>();
     private final OutputStream output;
@@ -21,7 +21,7 @@ final class BoundedBody implements HttpResponse.BodySubscriber<Long> {
     private Flow.@Nullable Subscription subscription;
     private long bytes;
 
-    /** @param moved is raised whenever something has come */
+    /** @param moved incremented whenever data arrives */
     BoundedBody(OutputStream output, long maxBytes, AtomicLong moved) {
         this.output = output;
         this.maxBytes = maxBytes;

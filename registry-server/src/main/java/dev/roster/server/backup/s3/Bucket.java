@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where objects are.
+ * The location of objects in S3.
  *
  * @param name of the bucket
- * @param prefix begins the keys; empty, or with a slash at its end
+ * @param prefix the key prefix; empty, or ending with a slash
  * @param endpoint scheme, host and port of the service
  * @param pathStyle whether the name of the bucket is in the path, and not in front of the host
  */
@@ -23,17 +23,18 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
             .compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])((?:/(?!\\.\\.?(?:/|$))[^/\\p{Cntrl}]+)*)/?");
     private static final int MAX_LOCATION = 800;
 
-    /** Tells whether a place is meant to be something else than a folder. */
+    /** Returns whether a location is meant as a URL rather than a folder. */
     public static boolean isMeantBy(String location) {
         return location.contains("://") || location.startsWith("s3:");
     }
 
     /**
-     * Reads what an operator has said.
+     * Parses the operator's settings.
      *
      * @param endpoint null for Amazon's own in the region
-     * @param pathStyle null for what the endpoint most likely takes
-     * @param names turns {@code to}, {@code endpoint}, {@code region} and {@code path-style} into what the operator calls them
+     * @param pathStyle null to guess from the endpoint
+     * @param names maps {@code to}, {@code endpoint}, {@code region} and {@code path-style} to the setting names for
+     *     messages
      * @throws IllegalArgumentException which names the setting
      */
     public static Bucket of(String location, @Nullable String endpoint, String region, @Nullable Boolean pathStyle,
@@ -68,14 +69,14 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
         try {
             if (parts.matches()) {
                 int port = parts.group(3) == null ? -1 : Integer.parseInt(parts.group(3));
-                // The header Host is signed, and does not have the usual port.
+                // The Host header is signed, and omits the default port.
                 boolean usual = port == (parts.group(1).equals("https") ? 443 : 80);
                 if (port <= 0xFFFF) {
                     return new URI(parts.group(1), null, parts.group(2), usual ? -1 : port, null, null, null);
                 }
             }
         } catch (URISyntaxException e) {
-            // Told below.
+            // Reported below.
         }
         throw new IllegalArgumentException(names.apply("endpoint") + " is " + shown(endpoint)
                 + ", expected https://host or https://host:port, without bucket, path or credentials");
@@ -85,7 +86,7 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
         return address.contains("@") ? "an address with credentials" : address;
     }
 
-    /** Returns it as operators name it. */
+    /** Returns the location as an {@code s3://} URL. */
     String location() {
         return "s3://" + name + (prefix.isEmpty() ? "" : "/" + prefix.substring(0, prefix.length() - 1));
     }
@@ -95,7 +96,7 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
         return URI.create(root() + "/" + encode(prefix + file).replace("%2F", "/"));
     }
 
-    /** Returns the address of a page of the objects right under the prefix that begin so. */
+    /** Returns the URL for listing a page of the objects directly under the prefix whose names begin with a text. */
     URI page(String beginning, @Nullable String token) {
         return URI.create(
                 root() + (pathStyle ? "" : "/") + "?list-type=2&delimiter=%2F&prefix=" + encode(prefix + beginning)
@@ -108,7 +109,7 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
                 : endpoint.getScheme() + "://" + name + "." + endpoint.getRawAuthority();
     }
 
-    /** Leaves only what RFC 3986 calls unreserved, as signatures want it. */
+    /** Percent-encodes all but the unreserved characters of RFC 3986, as signatures require. */
     private static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E",
                 "~");

@@ -38,8 +38,8 @@ import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 
 /**
- * Signs requests and sends them. Bodies are streamed both ways, and a request fails when no byte has moved for the timeout, however
- * long it takes in all. Redirects are not followed. For one thread.
+ * Signs and sends requests, streaming bodies both ways. The timeout applies to inactivity, not to total time. Redirects
+ * are not followed. Not thread-safe.
  */
 final class S3Calls {
     private static final int ATTEMPTS = 3;
@@ -61,13 +61,13 @@ final class S3Calls {
         this.clock = clock;
     }
 
-    /** Where the body of an answer goes; it is opened anew for each attempt. */
+    /** The destination of a response body; reopened for each attempt. */
     @FunctionalInterface
     interface Target {
         OutputStream open() throws IOException;
     }
 
-    /** The service has answered, and not with success. */
+    /** The service returned an error status. */
     static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -78,17 +78,17 @@ final class S3Calls {
             this.code = code;
         }
 
-        /** Returns what S3 calls the error, empty if it does not say. */
+        /** Returns the S3 error code, empty if there is none. */
         String code() {
             return code;
         }
     }
 
     /**
-     * Makes a request, again if the service says that the fault is its own.
+     * Sends a request, retrying on 5xx and 429.
      *
      * @param body null for none
-     * @param maxBytes it fails if the answer has more
+     * @param maxBytes a larger response fails
      */
     void call(SdkHttpMethod method, URI uri, @Nullable Path body, Target target, long maxBytes) throws IOException {
         for (int attempt = 1;; attempt++) {
@@ -135,7 +135,7 @@ final class S3Calls {
                 : AwsSessionCredentialsIdentity.create(given.accessKeyId(), given.secretAccessKey(), token);
         SdkHttpRequest.Builder plain = SdkHttpRequest.builder().method(method).uri(uri);
         if (body != null) {
-            // Buckets with an object lock take nothing without it.
+            // Buckets with Object Lock require Content-MD5.
             plain.putHeader("Content-MD5", md5(body)).putHeader("Content-Type", "application/octet-stream");
         }
         try (InputStream payload = body == null ? InputStream.nullInputStream() : Files.newInputStream(body)) {
@@ -205,7 +205,7 @@ final class S3Calls {
         };
     }
 
-    /** Takes only code and message of the answer: its other parts may repeat the request, with the session token. */
+    /** Uses only the error's code and message; other fields may echo the request with its session token. */
     private RefusedException refused(HttpResponse<Long> answer, byte[] body) {
         Map<String, String> error = S3Responses.error(body);
         String code = error.getOrDefault("Code", "");

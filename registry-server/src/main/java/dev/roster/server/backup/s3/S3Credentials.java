@@ -27,7 +27,7 @@ public record S3Credentials(String accessKeyId, String secretAccessKey, @Nullabl
         S3Credentials get() throws IOException;
     }
 
-    /** Refuses what is empty or has odd characters, without showing it. */
+    /** Rejects empty values and those outside printable ASCII, without echoing them. */
     public S3Credentials {
         accessKeyId = plain(accessKeyId, "access key id");
         secretAccessKey = plain(secretAccessKey, "secret access key");

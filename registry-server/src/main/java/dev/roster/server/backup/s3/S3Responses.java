@@ -17,7 +17,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the XML that S3 answers with. */
+/** Parses S3's XML responses. */
 final class S3Responses {
 
     private S3Responses() {}
@@ -26,7 +26,7 @@ final class S3Responses {
      * A page of a listing.
      *
      * @param objects named by their whole keys
-     * @param next asks for the next page, null on the last
+     * @param next the continuation token, null on the last page
      */
     record Page(List<StoredFile> objects, @Nullable String next) {}
 
@@ -59,7 +59,7 @@ final class S3Responses {
         }
     }
 
-    /** Returns the texts right under the root by name, and tells those of each element {@code Contents}. */
+    /** Returns the text of the root's children by name, and passes each {@code Contents} element to the consumer. */
     private static Map<String, String> read(byte[] xml, String root, Consumer<Map<String, String>> contents)
             throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();

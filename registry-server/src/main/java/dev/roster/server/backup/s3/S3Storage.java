@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.http.SdkHttpMethod;
 
-/** The objects right under a prefix of a bucket. An object is sent by one request, so S3 shows all of it or nothing. For one thread. */
+/**
+ * Stores objects directly under a bucket prefix. Each is uploaded in one request, so it appears atomically. Not
+ * thread-safe.
+ */
 public final class S3Storage implements Storage {
 
-    /** A thousand objects with the longest keys take less. */
+    /** Enough for a page of a thousand objects with the longest keys. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
     private static final int MAX_PAGES = 1000;
@@ -25,10 +28,10 @@ public final class S3Storage implements Storage {
     private final S3Calls calls;
 
     /**
-     * Sends nothing yet.
+     * Creates the storage without sending a request.
      *
-     * @param client says whom to trust
-     * @param timeout longest that a request may make no progress
+     * @param client carries the TLS trust settings
+     * @param timeout the inactivity timeout
      * @param clock dates signatures
      */
     public S3Storage(Bucket bucket, S3Credentials.Source credentials, HttpClient client, Duration timeout,
@@ -78,7 +81,7 @@ public final class S3Storage implements Storage {
             calls.call(SdkHttpMethod.DELETE, bucket.object(name), null, OutputStream::nullOutputStream,
                     MAX_ANSWER_BYTES);
         } catch (S3Calls.RefusedException e) {
-            // Amazon says nothing of an object that is not there; others do.
+            // Amazon accepts deleting a missing object; other implementations return an error.
             if (!e.code().equals("NoSuchKey")) {
                 throw e;
             }

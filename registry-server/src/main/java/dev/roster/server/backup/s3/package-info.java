@@ -1,4 +1,4 @@
-/** A bucket of S3, or of anything that speaks its protocol, as a storage. Credentials are those that it is given: it looks for none. */
+/** Backup storage in S3 or a compatible service. Uses only the credentials that it is given; it discovers none. */
 @NullMarked
 package dev.roster.server.backup.s3;
 

@@ -19,38 +19,36 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The backups in a storage. It needs local room for one of them at a time. For one thread. */
+/** The backups in a storage. Needs local disk space for one backup at a time. Not thread-safe. */
 public final class Archive {
 
-    /** After so long nobody writes a partial file any more. */
+    /** A partial file this old is no longer being written. */
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     private static final int MAX_NOTE_BYTES = 4096;
 
-    /** Most older backups that one run tries to verify again, as long as they cannot be read. */
+    /** Maximum number of older backups that one run tries to re-verify, if they cannot be read. */
     private static final int MAX_TRIED = 3;
 
     private final Storage storage;
     private final StagingDirectory bench;
 
-    /** Touches nothing yet. */
     public Archive(Storage storage, StagingDirectory bench) {
         this.storage = storage;
         this.bench = bench;
     }
 
     /**
-     * What came of adding a backup.
+     * The result of adding a backup.
      *
      * @param backup the new one, which is verified
      * @param damaged an older one that was found to be damaged, null if none was
-     * @param deleted those that have gone for it
-     * @param warnings what has gone wrong with older ones, a sentence each
+     * @param deleted the backups that retention deleted
+     * @param warnings problems with older backups, a sentence each
      */
     public record Added(KeptBackup backup, @Nullable BackupName damaged, List<BackupName> deleted,
             List<String> warnings) {}
 
-    /** Returns where it is. */
     public String location() {
         return storage.location();
     }
@@ -65,9 +63,10 @@ public final class Archive {
     }
 
     /**
-     * Stores a backup and verifies it. Then verifies an older one of its cluster again, and deletes those that are no longer needed.
+     * Stores a backup and verifies it. Then verifies an older one of its cluster again, and deletes those that are no
+     * longer needed.
      *
-     * @param taken its file is used up
+     * @param taken the backup, whose local file is consumed
      * @throws IOException if it could not be stored or verified; no other backup was touched then
      */
     public Added add(TakenBackup taken, Retention retention) throws IOException {
@@ -104,7 +103,7 @@ public final class Archive {
             try {
                 storage.delete(name.toString());
             } catch (IOException left) {
-                // Without its receipt it does not count, and goes with the backups of its age.
+                // Without a receipt it does not count, and retention deletes it with others of its age.
                 e.addSuppressed(left);
             }
             throw e;
@@ -113,7 +112,7 @@ public final class Archive {
         return new KeptBackup(name, bytes, Condition.VERIFIED, name.time());
     }
 
-    /** Among those that are to stay. */
+    /** Returns the retained backups whose last verification is oldest. */
     private static List<KeptBackup> longestUnchecked(Listing listing, BackupName added, Retention retention) {
         List<KeptBackup> own = listing.backupsOf(added.cluster());
         Predicate<BackupName> outdated = retention.outdated(own, added);
@@ -141,7 +140,7 @@ public final class Archive {
         return null;
     }
 
-    /** @param damaged does not count, though the listing says so */
+    /** @param damaged a backup that does not count, although the listing shows it as verified */
     private void prune(Listing listing, @Nullable BackupName damaged, BackupName added, Retention retention,
             List<BackupName> deleted) throws IOException {
         Predicate<BackupName> outdated = retention.outdated(listing.backupsOf(added.cluster()).stream()
@@ -162,7 +161,7 @@ public final class Archive {
     /**
      * Reads a backup and restores it into a scratch store, as {@link #fetch} does, and keeps no file.
      *
-     * @throws DamagedBackupException if it fails that
+     * @throws DamagedBackupException if verification fails
      */
     public void verify(KeptBackup backup) throws IOException {
         try (Draft draft = bench.draft(backup.bytes())) {
@@ -171,11 +170,11 @@ public final class Archive {
     }
 
     /**
-     * Copies a backup into a file, compares it with its receipt if it has one, and restores it into a scratch store. The storage is
-     * told when a backup turns out to be damaged, or no longer is, as far as it may be written.
+     * Downloads a backup, compares it with its receipt if it has one, and restores it into a scratch store. If the
+     * storage is writable, the backup's damage marker is set or cleared.
      *
-     * @throws DamagedBackupException if it fails that
-     * @throws UnusableBackupException if it is of a newer program
+     * @throws DamagedBackupException if verification fails
+     * @throws UnusableBackupException if a newer version wrote it
      */
     public void fetch(KeptBackup backup, Path file) throws IOException {
         BackupName name = backup.name();
@@ -204,7 +203,7 @@ public final class Archive {
         try {
             storage.delete(name + Listing.DAMAGE);
         } catch (IOException e) {
-            // Whoever may only read still gets a backup that is sound.
+            // A user with read-only access still gets the valid backup.
         }
     }
 
@@ -230,7 +229,7 @@ public final class Archive {
         }
     }
 
-    /** Returns a sentence about a failure. The JDK tells those of files by their class, with a path for a message. */
+    /** Describes a failure in a sentence. The JDK's file exceptions have only a path as their message. */
     public static String explain(Exception e) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
         String text = switch (e) {

@@ -8,13 +8,12 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Counts backups. All are 0 on a server that keeps none. May be used by any thread. */
+/** Backup metrics. All are 0 on a server without backup storage. Thread-safe. */
 public final class BackupMetrics {
     private final Counter verified;
     private final Counter failed;
     private volatile @Nullable BackupScheduler keeper;
 
-    /** Registers them. */
     public BackupMetrics(MeterRegistry meters) {
         verified = runs("verified", meters);
         failed = runs("failed", meters);
@@ -39,7 +38,7 @@ public final class BackupMetrics {
         };
     }
 
-    /** Shows from now on what a keeper knows. */
+    /** Binds the gauges to a scheduler. */
     public void watch(BackupScheduler watched) {
         keeper = watched;
     }

@@ -13,19 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a backup is called in a storage, such as {@code roster-20261226T020000.013Z-5f0c2a9e41b7-r184207.backup}. Names sort by time.
+ * The file name of a backup, such as {@code roster-20261226T020000.013Z-5f0c2a9e41b7-r184207.backup}. Names sort by
+ * time.
  *
  * @param time when it was taken, to the millisecond
- * @param cluster the first twelve digits of the id of the cluster that it is of
- * @param revision the revision that it shows
+ * @param cluster the first twelve digits of the id of the cluster that it came from
+ * @param revision its store revision
  */
 public record BackupName(Instant time, String cluster, long revision) implements Comparable<BackupName> {
 
-    /** The order in which the backups of one cluster were taken, whatever its clocks have said. */
+    /** The order in which one cluster's backups were taken, regardless of clock errors. */
     public static final Comparator<BackupName> BY_REVISION = Comparator.comparingLong(BackupName::revision)
             .thenComparing(BackupName::time);
 
-    /** Begins all names. */
     static final String PREFIX = "roster-";
 
     static final String EXTENSION = ".backup";
@@ -40,13 +40,13 @@ public record BackupName(Instant time, String cluster, long revision) implements
         time = time.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Returns what stands in names for the id of a cluster. */
+    /** Returns the short form of a cluster id that names use. */
     public static String shortId(String cluster) {
         String digits = cluster.replace("-", "");
         return digits.substring(0, Math.min(CLUSTER_DIGITS, digits.length()));
     }
 
-    /** Reads a name; empty if Roster would not have given it. */
+    /** Parses a name; empty if it is not in Roster's format. */
     static Optional<BackupName> parse(String name) {
         Matcher parts = FORM.matcher(name);
         if (!parts.matches()) {

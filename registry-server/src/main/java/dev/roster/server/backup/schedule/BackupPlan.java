@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When backups are taken, and how many stay.
+ * The backup schedule and retention.
  *
  * @param schedule null if they are taken on request only
  */
@@ -17,14 +17,14 @@ public record BackupPlan(@Nullable Schedule schedule, Retention retention) {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
     /**
-     * Times.
+     * A schedule.
      *
-     * @param text as it was set
-     * @param next gives the first of them after a time
+     * @param text as configured
+     * @param next returns the first scheduled time after a given one
      */
     public record Schedule(String text, UnaryOperator<Instant> next) {}
 
-    /** Returns from when on another verified backup is owed; empty without a schedule. */
+    /** Returns when the next verified backup is due; empty without a schedule. */
     Optional<Instant> due(BackupReport report) {
         if (schedule == null) {
             return Optional.empty();
@@ -33,7 +33,7 @@ public record BackupPlan(@Nullable Schedule schedule, Retention retention) {
         return Optional.of(newest == null ? report.waitingSince() : schedule.next().apply(newest));
     }
 
-    /** Returns when the next attempt begins: when a backup is due, but after a failure not before a pause that doubles each time. */
+    /** Returns when the next attempt starts: when a backup is due, with exponential backoff after failures. */
     Optional<Instant> nextRun(BackupReport report) {
         BackupReport.Run last = report.lastRun();
         if (last == null || last.failures() == 0) {

@@ -11,15 +11,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member knows of the backups of its cluster. Members send it to each other.
+ * A member's view of its cluster's backups. Members exchange it.
  *
- * @param location where they go
- * @param waitingSince since when the schedule has been followed, as far as members remember
+ * @param location the storage location
+ * @param waitingSince since when the schedule has been active, as far as members remember
  * @param newest when the newest verified one was taken, null if there is none
  * @param lastRun the last attempt, null if no member that runs remembers one
- * @param runningSince when the attempt began that is under way on the member, null if none is
- * @param requested whether somebody has asked for one that has not begun yet
- * @param stock what the storage had when it was last asked
+ * @param runningSince the start of this member's running attempt, null if there is none
+ * @param requested whether a requested backup has not started yet
+ * @param stock the last listing of the storage
  */
 public record BackupReport(String location, Instant waitingSince, @Nullable Instant newest, @Nullable Run lastRun,
         @Nullable Instant runningSince, boolean requested, Stock stock) {
@@ -29,9 +29,9 @@ public record BackupReport(String location, Instant waitingSince, @Nullable Inst
     /**
      * An attempt.
      *
-     * @param member who made it
+     * @param member the member that ran it
      * @param backup name of the verified backup, null if it has failed
-     * @param problem why it has failed, or else what has gone wrong with older backups; null if all went well
+     * @param problem why it failed, or else problems with older backups; null if there were none
      * @param failures how many have failed in a row, this one included
      */
     public record Run(String member, Instant began, Instant ended, @Nullable String backup, @Nullable String problem,
@@ -40,15 +40,15 @@ public record BackupReport(String location, Instant waitingSince, @Nullable Inst
     /**
      * The backups of this cluster in the storage.
      *
-     * @param member who has listed them, null if nobody has yet: a folder may be another one on each member
-     * @param problem why it could not be listed since, null if it could
+     * @param member the member that listed them, null if none has; each member may have its own folder
+     * @param problem why later listings failed, null if they did not
      * @param newest the newest {@value #MAX_NAMED}, the newest first
      * @param counts how many there are of each condition
      */
     public record Stock(@Nullable String member, @Nullable String problem, List<KeptBackup> newest,
             Map<Condition, Integer> counts) {
 
-        /** What a message between members has room for. */
+        /** As many as fit into a message between members. */
         static final int MAX_NAMED = 100;
 
         static final Stock UNKNOWN = new Stock(null, null, List.of(), Map.of());

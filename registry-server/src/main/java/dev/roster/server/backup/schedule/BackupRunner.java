@@ -16,7 +16,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes one backup of this member's store into an archive, and tells log, audit log and metrics what came of it. For one thread. */
+/**
+ * Takes one backup of this member's store into an archive, and reports the result to log, audit log and metrics. Not
+ * thread-safe.
+ */
 public final class BackupRunner {
     private static final Logger log = LoggerFactory.getLogger(BackupRunner.class);
     private static final Caller ITSELF = new Caller("(backups)", Role.ADMIN, Caller.Means.NONE, "(backups)", null);
@@ -29,7 +32,7 @@ public final class BackupRunner {
     private final BackupMetrics metrics;
     private final InstantSource clock;
 
-    /** Makes it; {@code stateBytes} tells what the state takes in memory, which is more than a backup of it takes. */
+    /** Creates the runner; {@code stateBytes} is the state's size in memory, an upper bound for a backup's size. */
     public BackupRunner(Backups backups, LongSupplier stateBytes, StagingDirectory bench, AuditLog audit,
             BackupMetrics metrics,
             InstantSource clock) {
@@ -42,7 +45,7 @@ public final class BackupRunner {
     }
 
     /**
-     * Makes an attempt, and never throws.
+     * Creates an attempt, and never throws.
      *
      * @param failures how many have failed in a row before
      */
@@ -52,7 +55,7 @@ public final class BackupRunner {
         try (Draft draft = bench.draft(stateBytes.getAsLong())) {
             added = archive.add(TakenBackup.of(backups.begin(), cluster, draft.path()), retention);
         } catch (IOException | RuntimeException e) {
-            // The edge of an attempt: whatever it is, it has to be told and tried again.
+            // Whatever the failure, it must be reported and retried.
             String why = Archive.explain(e);
             boolean foreseen = e instanceof IOException || e instanceof StoreException;
             log.atError().setCause(foreseen ? null : e).log("The backup to {} has failed: {}", archive.location(), why);

@@ -19,25 +19,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the leader take a backup when one is due or asked for, and every member know how that goes.
+ * Takes backups on the leader when they are due or requested, and shares their status with all members.
  *
- * <p>The storage says which backups there are. Members also pass on what they remember, because each may have a folder of its own, and
- * failures leave nothing in a storage. {@link #round} is called by one thread, which alone waits for the storage; all else by any.
+ * <p>The storage is the source of truth for existing backups. Members also exchange what they remember, because each
+ * may have its own folder and failures leave no trace in the storage. Call {@link #round} from one thread, the only one
+ * that blocks on the storage; the rest is thread-safe.
  */
 public final class BackupScheduler {
     private static final Logger log = LoggerFactory.getLogger(BackupScheduler.class);
     private static final String REPORT = "backups/report";
     private static final String REQUEST = "backups/request";
 
-    /** The leader lists the storage so often, so that a dead one is known before a backup is due. */
+    /** How often the leader lists the storage, to detect an outage before a backup is due. */
     private static final Duration LIST_EVERY = Duration.ofMinutes(1);
 
     private static final Duration FOLLOW_EVERY = Duration.ofSeconds(2);
 
-    /** A former leader is given so long to finish its backup. One whose disk hangs must not hold up the others for ever. */
+    /** How long a former leader gets to finish its backup; a hung disk must not block the others forever. */
     private static final Duration PATIENCE = Duration.ofMinutes(15);
 
-    /** Clocks of members may differ by so much. What is dated later is of a wrong clock, and must not put off the next backup. */
+    /** Tolerated clock skew. Later timestamps come from a wrong clock and must not delay the next backup. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
     private final BackupPlan plan;
@@ -55,11 +56,10 @@ public final class BackupScheduler {
     private @Nullable Instant runningSince;
     private Stock stock = Stock.UNKNOWN;
 
-    // For the thread of rounds.
+    // Confined to the thread that calls round().
     private Instant lookedAt = Instant.MIN;
     private long lookedInTerm = -1;
 
-    /** Begins nothing yet. */
     public BackupScheduler(BackupPlan plan, Archive archive, BackupRunner runner, ClusterView cluster, Peers peers,
             InstantSource clock) {
         this.plan = plan;
@@ -71,7 +71,7 @@ public final class BackupScheduler {
         this.waitingSince = clock.instant();
     }
 
-    /** Begins to answer the other members. */
+    /** Registers the handlers for requests from other members. */
     public void open() {
         peers.answer(REPORT, _ -> own().encode());
         peers.answer(REQUEST, _ -> {
@@ -80,26 +80,25 @@ public final class BackupScheduler {
         });
     }
 
-    /** Returns what was set. */
     public BackupPlan plan() {
         return plan;
     }
 
     /**
-     * How backups go.
+     * The status of scheduled backups.
      *
      * @param nextRun when the next attempt begins, null without a schedule
-     * @param overdue for how long a verified backup has been owed
+     * @param overdue how long a verified backup has been overdue
      */
     public record Status(BackupReport report, @Nullable Instant nextRun, Duration overdue) {}
 
-    /** Returns what the leader says, or what this member remembers if none answers within two seconds. */
+    /** Returns the leader's status, or this member's own if no leader responds within two seconds. */
     public Status status() {
         return statusOf(otherLeader().flatMap(leader -> ask(leader, REPORT).join()).orElseGet(this::own));
     }
 
     /**
-     * Has the leader take a backup soon. Requests that come before it begins are answered by the same one.
+     * Asks the leader for a backup. Requests that arrive before it starts share one backup.
      *
      * @throws StoreUnavailableException if there is no leader, or it does not take the request
      */
@@ -130,7 +129,7 @@ public final class BackupScheduler {
                 stock);
     }
 
-    /** Does what has to be done now, which may be a whole backup. To be called about once a second. */
+    /** Runs whatever is due, possibly a whole backup. Call it about once a second. */
     public void round() {
         ClusterState state = cluster.state();
         String id = state.cluster();
@@ -145,7 +144,7 @@ public final class BackupScheduler {
     }
 
     private void follow(ClusterState state) {
-        // A request that has reached this member as it ceased to lead is passed on.
+        // Forward a request that arrived just as this member lost leadership.
         boolean passOn = requested.get();
         if (passOn || isTimeToLook(state, FOLLOW_EVERY)) {
             markLooked(state);
@@ -174,7 +173,7 @@ public final class BackupScheduler {
         }
     }
 
-    /** Under the lock that its report takes: a successor who asks either learns that it runs, or it does not. */
+    /** Shares the report's lock, so either a new leader sees the run in the report, or the run never starts. */
     private synchronized boolean begin() {
         if (!cluster.state().isLedByMember()) {
             return false;
@@ -232,7 +231,7 @@ public final class BackupScheduler {
         }
     }
 
-    /** What another member has done counts only if its backups go to the same place. */
+    /** Merges another member's report, if its backups go to the same location. */
     private synchronized void learn(BackupReport report) {
         if (!report.location().equals(archive.location())) {
             return;
@@ -251,7 +250,7 @@ public final class BackupScheduler {
     }
 
     private synchronized boolean isDue() {
-        // The clock was set back: what it has dated before would put off every backup until it is there again.
+        // The clock was set back: future timestamps would delay every backup until it catches up.
         if (newest != null && isAhead(newest)) {
             newest = null;
         }
@@ -283,7 +282,7 @@ public final class BackupScheduler {
         return Optional.ofNullable(state.leader()).filter(_ -> !state.isLedByMember());
     }
 
-    /** Empty from a member that is away, keeps no backups, or is of a version that does not. */
+    /** Empty if the member is unreachable, has no backup storage, or runs a version without scheduled backups. */
     private CompletableFuture<Optional<BackupReport>> ask(String member, String subject) {
         return peers.ask(member, subject, new byte[0]).thenApply(answer -> Optional.of(BackupReport.decode(answer)))
                 .exceptionally(_ -> Optional.empty());

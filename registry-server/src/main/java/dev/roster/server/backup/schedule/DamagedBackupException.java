@@ -2,7 +2,7 @@ package dev.roster.server.backup.schedule;
 
 import java.io.IOException;
 
-/** A backup was read to its end, and is not what it should be. Other failures say nothing about the backup. */
+/** A backup was read completely and is corrupt. Other failures do not imply damage. */
 public final class DamagedBackupException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -6,28 +6,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/** Says whether a file may be written. */
+/** Checks for free disk space before a file is written. */
 @FunctionalInterface
 public interface Disk {
 
-    /** Takes whatever fits. */
+    /** Does no check. */
     Disk UNGUARDED = (_, _) -> {};
 
     /** Fails unless a folder has room for so many more bytes. */
     void requireRoom(Path folder, long bytes) throws IOException;
 
     /**
-     * Never takes the room that a member needs.
+     * Returns a check that leaves the member's reserve free.
      *
-     * @param data its data directory
-     * @param reserve bytes that stay free on the disk of that
+     * @param data the member's data directory
+     * @param reserve bytes that must stay free on that directory's disk
      */
     static Disk sparing(Path data, LongSupplier reserve) {
         return (folder, bytes) -> {
             FileStore disk = Files.getFileStore(folder);
             long kept = disk.equals(Files.getFileStore(data)) ? reserve.getAsLong() : 0;
             long free = disk.getUsableSpace();
-            // Some file systems over a network say 0 for all sizes.
+            // Some network file systems report 0 for all sizes.
             if (disk.getTotalSpace() > 0 && free - kept < bytes) {
                 throw new IOException("The disk of %s has %d MiB free. The backup needs %d MiB%s. Make room there"
                         .formatted(folder, free >> 20, (bytes >> 20) + 1,

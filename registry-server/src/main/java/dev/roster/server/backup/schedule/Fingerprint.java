@@ -16,11 +16,11 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 
-/** A SHA-256 of a state: of its leases by id, and its keys in their order with all that is known of them. For one thread. */
+/** The SHA-256 of a state: its leases by id, then its keys in order with values and metadata. Not thread-safe. */
 final class Fingerprint implements BackupReader.Sink {
     private final MessageDigest digest = sha256();
 
-    /** Returns that of what a file holds. */
+    /** Returns the fingerprint of the state in a backup file. */
     static String ofContents(Path backup) throws IOException {
         Fingerprint fingerprint = new Fingerprint();
         try (DataInputStream input = open(backup)) {

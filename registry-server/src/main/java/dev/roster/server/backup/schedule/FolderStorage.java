@@ -19,12 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A folder, which is made when the first file comes. Folder and files are for their owner alone. */
+/** Storage in a local folder, created on first use. Folder and files are accessible only to their owner. */
 public final class FolderStorage implements Storage {
     private final Path folder;
     private final Disk disk;
 
-    /** Touches nothing yet. */
     public FolderStorage(Path folder, Disk disk) {
         this.folder = folder.toAbsolutePath().normalize();
         this.disk = disk;
@@ -54,7 +53,7 @@ public final class FolderStorage implements Storage {
         return files;
     }
 
-    /** Empty for folders and links, which are not of Roster's making, and for what has just gone. */
+    /** Empty for folders and links, which Roster does not create, and for files that were just deleted. */
     private static Optional<StoredFile> describe(Path entry) throws IOException {
         try {
             BasicFileAttributes file = Files.readAttributes(entry, BasicFileAttributes.class,

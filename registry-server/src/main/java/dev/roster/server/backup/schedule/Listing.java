@@ -10,16 +10,16 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The files of a storage that Roster has made, by the backup that they belong to. All others are not in it. */
+/** Roster's files in a storage, grouped by backup. Other files are ignored. */
 final class Listing {
 
-    /** Ends the name of the file that says that a backup was verified, and has the SHA-256 of it. */
+    /** Suffix of the receipt, which marks a backup as verified and holds its SHA-256. */
     static final String RECEIPT = ".sha256";
 
-    /** Ends the name of the file that says why a backup has failed a later verification. */
+    /** Suffix of the file that records why a later verification failed. */
     static final String DAMAGE = ".damaged";
 
-    /** In the order of deletion: a backup ceases to count before it goes. */
+    /** In deletion order: the receipt goes first, so a backup stops counting before it is deleted. */
     private static final List<String> ENDINGS = List.of(RECEIPT, "", DAMAGE, Storage.PARTIAL, RECEIPT + Storage.PARTIAL,
             DAMAGE + Storage.PARTIAL);
 
@@ -46,7 +46,7 @@ final class Listing {
         return backups().stream().filter(backup -> backup.name().cluster().equals(cluster)).toList();
     }
 
-    /** Empty also if there are only remains of it. */
+    /** Also empty if only leftover files exist. */
     Optional<KeptBackup> find(BackupName name) {
         Map<String, StoredFile> parts = files.getOrDefault(name, Map.of());
         StoredFile backup = parts.get("");
@@ -63,7 +63,7 @@ final class Listing {
                 : new KeptBackup(name, backup.bytes(), Condition.VERIFIED, receipt.written()));
     }
 
-    /** Returns all names of a cluster, also those of which there are only remains; the oldest first. */
+    /** Returns all backup names of a cluster, including those with only leftover files, oldest first. */
     List<BackupName> namesOf(String cluster) {
         return files.descendingKeySet().stream().filter(name -> name.cluster().equals(cluster)).toList();
     }

@@ -6,21 +6,20 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which backups stay.
+ * The retention policy.
  *
- * @param count so many of the newest verified ones, 1 or more
- * @param age and all that are younger than this
+ * @param count keep this many of the newest verified backups, 1 or more
+ * @param age also keep all that are younger than this
  */
 public record Retention(int count, Duration age) {
 
-    /** Most backups that can be asked for. */
     public static final int MAX_COUNT = 10_000;
 
     /**
-     * Returns which backups go, whatever their condition; none while there are too few verified ones.
+     * Selects the backups to delete, whatever their condition; none while too few are verified.
      *
-     * @param kept those of one cluster
-     * @param added the one that has just been verified, which stays. Those that seem to be later than it push none out
+     * @param kept the backups of one cluster
+     * @param added the one just verified, which stays. Backups that appear later than it do not count towards the limit
      */
     Predicate<BackupName> outdated(List<KeptBackup> kept, BackupName added) {
         Optional<BackupName> oldest = kept.stream().filter(KeptBackup::isVerified).map(KeptBackup::name)

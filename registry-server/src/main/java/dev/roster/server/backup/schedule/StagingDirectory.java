@@ -9,30 +9,30 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where a backup lies on its way to and from a storage, and where it is tried out. */
+/** The local directory where backups are staged for upload, download and test restores. */
 public final class StagingDirectory {
-    /** For the scratch store, beside a member that serves. */
+    /** Memory limit of the scratch store, which runs beside a live member. */
     private static final long ROOM = Runtime.getRuntime().maxMemory() / 16;
 
     private final Path folder;
     private final Disk disk;
     private final Scratch scratch;
 
-    /** Restores a backup into a store of its own, and shows what that then has: the leases by id, then the keys in their order. */
+    /** Restores a backup into a scratch store and passes its contents to a sink: leases by id, then keys in order. */
     @FunctionalInterface
     public interface Scratch {
         void restore(DataInput backup, BackupReader.BackupHeader header, BackupReader.Sink shown, long room)
                 throws IOException;
     }
 
-    /** Works in a folder that is there. */
+    /** Uses an existing folder. */
     public StagingDirectory(Path folder, Disk disk, Scratch scratch) {
         this.folder = folder;
         this.disk = disk;
         this.scratch = scratch;
     }
 
-    /** A file for its owner alone, which goes when it is closed. */
+    /** An owner-only temporary file, deleted on close. */
     public record Draft(Path path) implements AutoCloseable {
         @Override
         public void close() throws IOException {
@@ -40,18 +40,18 @@ public final class StagingDirectory {
         }
     }
 
-    /** Makes an empty file, if there is room for so many bytes. */
+    /** Creates an empty file, if there is room for so many bytes. */
     public Draft draft(long bytes) throws IOException {
         disk.requireRoom(folder, bytes);
         return new Draft(Files.createTempFile(folder, ".roster-backup", ".tmp"));
     }
 
     /**
-     * Restores a file.
+     * Restores a file into a scratch store.
      *
      * @return the {@link Fingerprint} of the restored store
-     * @throws DamagedBackupException if it is not whole
-     * @throws UnusableBackupException if it is of a newer program
+     * @throws DamagedBackupException if it is incomplete or corrupt
+     * @throws UnusableBackupException if a newer version wrote it
      */
     String restore(Path file, BackupName name) throws IOException {
         BackupReader.BackupHeader header;

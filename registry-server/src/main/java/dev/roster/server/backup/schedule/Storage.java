@@ -5,29 +5,29 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** A place with files by name. The messages of its failures are for operators, and have no secret. */
+/** A flat store of named files. Its error messages are for operators and contain no secrets. */
 public interface Storage {
 
-    /** Ends the name of a file while it is written, where a storage needs that. */
+    /** Suffix of a file while it is being written, for storages that need one. */
     String PARTIAL = ".partial";
 
-    /** Most files of backups that are listed. */
+    /** Maximum number of files of backups that are listed. */
     int MAX_FILES = 100_000;
 
-    /** Returns where it is, as operators name it. */
+    /** Returns the location as operators configure it. */
     String location();
 
-    /** Returns the files whose names begin so, in no order. */
+    /** Returns the files with a name prefix, unordered. */
     List<StoredFile> list(String prefix) throws IOException;
 
-    /** Stores a copy of a file durably. The name has all of it, or what it had before. */
+    /** Stores a copy of a file, atomically and durably. */
     void put(String name, Path source) throws IOException;
 
     /**
-     * Copies a file.
+     * Downloads a file.
      *
-     * @param target is there, and is overwritten
-     * @param maxBytes it fails if there are more
+     * @param target an existing file, which is overwritten
+     * @param maxBytes a larger file fails
      */
     void get(String name, Path target, long maxBytes) throws IOException;
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** A backup in a local file, with what it must restore to. */
+/** A backup in a local file, with the fingerprint that its restore must match. */
 public final class TakenBackup {
     final Path file;
     final BackupName name;
@@ -21,7 +21,7 @@ public final class TakenBackup {
         this.fingerprint = fingerprint;
     }
 
-    /** Writes a backup of this member's store, and looks at the store once more for what has to be in it. */
+    /** Writes a backup of this member's store, and fingerprints the store separately for verification. */
     static TakenBackup of(Backups.Backup backup, String cluster, Path file) throws IOException {
         try (OutputStream output = Files.newOutputStream(file)) {
             backup.writeTo(output);
@@ -33,7 +33,7 @@ public final class TakenBackup {
     }
 
     /**
-     * Takes what a server has sent.
+     * Wraps a backup that was downloaded from a server.
      *
      * @param cluster the id of its cluster
      */

@@ -1,9 +1,9 @@
 /**
- * Backups that are kept: put into a storage, verified by restoring them, deleted when there are enough newer ones, and taken by a
- * schedule.
+ * Scheduled backups: written to a storage, verified by a test restore, and deleted by a retention policy.
  *
- * <p>{@link dev.roster.server.backup.schedule.Archive} is all that can be done with a storage, for the server and for commands alike.
- * {@link dev.roster.server.backup.schedule.BackupScheduler} decides when, and on which member. Nothing here is written into the store.
+ * <p>{@link dev.roster.server.backup.schedule.Archive} has all storage operations, for both the server and the CLI.
+ * {@link dev.roster.server.backup.schedule.BackupScheduler} decides when and on which member a backup runs. Nothing
+ * here writes to the store.
  */
 @NullMarked
 package dev.roster.server.backup.schedule;
