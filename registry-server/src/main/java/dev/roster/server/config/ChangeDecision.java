@@ -23,13 +23,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of one item, decided from what is there.
+ * The outcome of a change to one item, computed from its current state.
  *
  * @param state the item as it was
- * @param entry the version that is to be its next
+ * @param entry the new version
  * @param content its document with secrets encrypted, empty for a deletion
- * @param compares what must hold beside the item being as it was
- * @param forgotten drops what the history does not keep from then on
+ * @param compares preconditions in addition to the item being unchanged
+ * @param forgotten operations that delete versions beyond the retention policy
  */
 record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<Compare> compares,
         List<Operation> forgotten) {
@@ -37,8 +37,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
     /**
      * Decides a change.
      *
-     * @param author name of the user in whose name it is made
-     * @throws ConfigException if what is there is not what the author believes
+     * @param author user name recorded as the author
+     * @throws ConfigException if the item's state does not match the change's expectation
      */
     static ChangeDecision of(ReadView view, ItemChange change, String author, Instant now, SecretVault vault) {
         ItemState state = ItemState.read(view, change.item());
@@ -78,12 +78,12 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
                 : "version " + entry.version() + ", sha256 " + entry.contentHash();
     }
 
-    /** Returns what it takes of {@link ChangePlan#MAX_CONTENT_BYTES}. */
+    /** Returns the bytes that count against {@link ChangePlan#MAX_CONTENT_BYTES}. */
     int weight() {
         return ChangePlan.weight(content, entry.comment());
     }
 
-    /** Returns how many items its namespace has more afterwards: 1, 0 or -1. */
+    /** Returns the change in the namespace's item count: 1, 0 or -1. */
     int growth() {
         return (entry.action() == Action.DELETED ? 0 : 1) - (state.current() == null ? 0 : 1);
     }
@@ -134,7 +134,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
                 change.comment());
     }
 
-    /** Returns the version that a deletion ended. Only what exists is deleted; what was only staged never was current. */
+    /** Returns the version that was current before a deletion. Skips staged versions, which were never current. */
     private static long lastCurrent(ReadView view, ItemKey item, long deletion) {
         return new ConfigView(view).history(item, deletion, ConfigReleases.MAX_HISTORY).versions().stream()
                 .filter(entry -> entry.action() != Action.STAGED).mapToLong(ReleaseEntry::version).findFirst()
@@ -156,7 +156,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         Release release = new ConfigView(view).findVersion(item, version)
                 .orElseThrow(() -> new VersionNotFoundException(item, version));
         if (action == Action.ROLLED_BACK) {
-            // It may have been published when that was not looked at.
+            // The version may predate the startup check.
             Publication.requireStart(release.entry().format(), release.content());
         }
         return new Next(action, release.entry().format(), release.content(), version, comment);

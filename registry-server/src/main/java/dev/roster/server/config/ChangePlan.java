@@ -11,35 +11,35 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one transaction is to do: changes of items, and what others keep beside them.
+ * The content of one transaction: item changes plus the planner's own compares and operations.
  *
- * @param author name of the user in whose name the changes are made
- * @param changes 1 change or more, each of another item
- * @param compares what must hold beside the items being as they were
- * @param further what to do beside the changes, given the versions that they make, in their order
- * @param size how much it may be
- * @param emergency why a namespace that asks for review does not get it now, null if it gets it or does not ask
+ * @param author user name recorded as the author
+ * @param changes at least one, each for a different item
+ * @param compares preconditions in addition to the items being unchanged
+ * @param further returns extra operations, given the new versions in the order of the changes
+ * @param size the size limits that apply
+ * @param emergency why a required review is bypassed, null if none is
  */
 public record ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
         Function<List<ReleaseEntry>, List<Operation>> further, Size size, @Nullable Emergency emergency) {
 
     /**
-     * Most changes of one plan. Each takes up to five operations and two compares of a transaction, which may have 1,024 of
-     * either.
+     * Maximum changes per plan. Each takes several operations and compares of a transaction, which allows 1,024 of
+     * each.
      */
     public static final int MAX_CHANGES = 200;
 
     /**
-     * Most content of all changes together, as {@link #weight} counts it. A command may have 2.3 million bytes; names, times
-     * and what else is beside the content take 300,000 at most.
+     * Maximum total content, as counted by {@link #weight}. A command may have 2.3 million bytes, of which names,
+     * timestamps and other overhead take at most 300,000.
      */
     public static final int MAX_CONTENT_BYTES = 1536 * 1024;
 
-    /** How much a plan may be. */
+    /** Size limits of a plan. */
     public enum Size {
-        /** What one command of the store takes: {@link #MAX_CHANGES} and {@link #MAX_CONTENT_BYTES}. */
+        /** Fits one store command: {@link #MAX_CHANGES} and {@link #MAX_CONTENT_BYTES}. */
         COMMAND(MAX_CHANGES, MAX_CONTENT_BYTES),
-        /** What is put in parts first, see {@link dev.roster.server.store.LargeTxn}. */
+        /** Written in parts before it is committed, see {@link dev.roster.server.store.LargeTxn}. */
         PARTS(10_000, 32 * 1024 * 1024);
 
         private final int maxChanges;
@@ -50,35 +50,34 @@ public record ChangePlan(String author, List<ItemChange> changes, List<Compare> 
             this.maxContentBytes = maxContentBytes;
         }
 
-        /** Returns the most changes. */
         public int maxChanges() {
             return maxChanges;
         }
 
-        /** Returns the most content of all changes together, as {@link ChangePlan#weight} counts it. */
+        /** Returns the maximum total content, as counted by {@link ChangePlan#weight}. */
         public int maxContentBytes() {
             return maxContentBytes;
         }
     }
 
-    /** Makes a plan that fits a command. */
+    /** Creates a plan that fits one command. */
     public ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
             Function<List<ReleaseEntry>, List<Operation>> further) {
         this(author, changes, compares, further, Size.COMMAND);
     }
 
-    /** Makes a plan that was reviewed if it had to be. */
+    /** Creates a plan that bypasses no review. */
     public ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
             Function<List<ReleaseEntry>, List<Operation>> further, Size size) {
         this(author, changes, compares, further, size, null);
     }
 
-    /** Returns the same plan, which is to be reviewed afterwards; null leaves it as it is. */
+    /** Returns this plan as an emergency publication, or unchanged if the reason is null. */
     public ChangePlan reviewedAfterwards(@Nullable Emergency reason) {
         return reason == null ? this : new ChangePlan(author, changes, compares, further, size, reason);
     }
 
-    /** Refuses no changes, too many and two of one item with {@link InvalidArgumentException}, field {@code changes}. */
+    /** Rejects no changes, too many, or duplicate items with {@link InvalidArgumentException}. */
     public ChangePlan {
         changes = List.copyOf(changes);
         compares = List.copyOf(compares);
@@ -94,7 +93,7 @@ public record ChangePlan(String author, List<ItemChange> changes, List<Compare> 
         }
     }
 
-    /** Returns what a document takes of {@link #MAX_CONTENT_BYTES}: it is written once, a comment in up to four places. */
+    /** Returns the bytes charged to {@link #MAX_CONTENT_BYTES}: the content once, the comment four times. */
     public static int weight(String content, @Nullable String comment) {
         return bytes(content) + (comment == null ? 0 : 4 * bytes(comment));
     }

@@ -10,24 +10,23 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells those who follow the store what concerns configuration. */
+/** Key ranges and event decoding for store watches on configuration. */
 public final class ConfigChanges {
     private ConfigChanges() {}
 
-    /** Returns what to follow to learn all changes of an item: its versions, which carry the content. */
+    /** Returns the range to watch for all changes of an item: its versions, which carry the content. */
     public static KeyRange range(ItemKey item) {
         return ConfigKeys.versions(item);
     }
 
-    /** Returns what to follow to learn all changes of the items of a namespace. */
+    /** Returns the range to watch for all item changes in a namespace. */
     public static KeyRange range(NamespaceName namespace) {
         return ConfigKeys.versions(namespace);
     }
 
     /**
-     * Returns what a change of a key means for an item, empty if the key is not a version of one, or was a version that is
-     * no longer kept, or is one that a gray release begins with and that is not for everybody. A version whose secrets were
-     * encrypted anew says nothing new.
+     * Decodes a key event into the item's new status. Empty for other keys and for versions that were pruned, staged by
+     * a gray release, or only re-encrypted.
      */
     public static Optional<ItemStatus> decode(KeyEvent event) {
         KeyValue current = event.current();
@@ -43,7 +42,7 @@ public final class ConfigChanges {
         return Optional.of(new ItemStatus(item, gone ? null : release));
     }
 
-    /** Returns what to follow to learn that clients may get something else: current versions, details and gray releases. */
+    /** Returns the ranges that affect what clients receive: current versions, details and gray releases. */
     public static List<KeyRange> deliveryRanges() {
         return List.of(ConfigKeys.details(), GrayMark.all(), ConfigKeys.heads());
     }
@@ -56,7 +55,7 @@ public final class ConfigChanges {
         return ConfigKeys.details().contains(key) ? ConfigKeys.readDetails(key) : ConfigKeys.readHead(key);
     }
 
-    /** Tells whether an item came or went, or got another format or other details. */
+    /** Returns whether an item was created or deleted, or its format or details changed. */
     public static boolean changesMoreThanContent(KeyEvent event) {
         if (!ConfigKeys.heads().contains(event.key())) {
             return ConfigKeys.details().contains(event.key());

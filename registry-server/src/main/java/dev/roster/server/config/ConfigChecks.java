@@ -16,22 +16,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Tells what would be said of documents, without publishing them. May be used by any thread. */
+/** Validates documents without publishing them. Thread-safe. */
 public final class ConfigChecks {
     private final Store store;
     private final SecretVault vault;
 
     /**
-     * Checks against what a store holds.
+     * Validates against the rules in a store.
      *
-     * @param vault reads encrypted secrets for those who may
+     * @param vault decrypts secrets for callers who may read them
      */
     public ConfigChecks(Store store, SecretVault vault) {
         this.store = store;
         this.vault = vault;
     }
 
-    /** Returns what reads encrypted secrets for a check on behalf of somebody, as far as that one may read them. */
+    /** Returns a reader that decrypts secrets for validation, only in namespaces where the caller may read them. */
     static TokenReader tokens(SecretVault vault, Predicate<NamespaceName> mayRead) {
         return (namespace, item, path, token) -> mayRead.test(namespace)
                 ? vault.reveal(new SecretPlace(namespace, item), path, token)
@@ -39,11 +39,11 @@ public final class ConfigChecks {
     }
 
     /**
-     * What is to be said of a document.
+     * The result of validating a document.
      *
-     * @param publishable whether it would be taken
-     * @param findings what does not fit
-     * @param hints what Spring applications take otherwise than it looks
+     * @param publishable whether publishing it would be accepted
+     * @param findings rule violations
+     * @param hints lint warnings
      */
     public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints) {
         public Result {
@@ -52,12 +52,12 @@ public final class ConfigChecks {
         }
     }
 
-    /** Returns what Spring applications take otherwise in a document than it looks. */
+    /** Returns lint warnings: places that Spring interprets differently than they look. */
     public static List<DocumentError> hints(Publication document) {
         return LintWarnings.of(document.format(), document.content());
     }
 
-    /** Checks a document for an item, whether or not the item exists, against what this member's replica shows. */
+    /** Validates a document for an item, which need not exist, against the local replica. */
     public Result check(Caller caller, ItemKey item, Publication document) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();

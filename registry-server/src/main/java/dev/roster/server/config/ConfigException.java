@@ -5,7 +5,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Why a question about configuration was not answered or a change not made. Nothing was changed. */
+/** A configuration read or change failed. Nothing was changed. */
 public abstract sealed class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         super(message);
     }
 
-    /** The namespace has as many items as its quota allows. Nothing was changed. */
+    /** The namespace has reached its item quota. */
     public static final class TooManyItemsException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -26,72 +26,68 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.max = max;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
 
-        /** Returns the most that it may have. */
         public int max() {
             return max;
         }
     }
 
-    /** The namespace follows a Git repository, and what was asked for does not go with that. */
+    /** The operation is not possible because the namespace is backed by a Git repository. */
     public static final class FollowsGitException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
-        /** Says why not, and what to do instead. */
+        /** Creates the exception with advice on what to do instead. */
         public FollowsGitException(NamespaceName namespace, String advice) {
             super("Namespace " + namespace + " follows a Git repository: " + advice);
         }
     }
 
-    /** What a namespace follows was set by somebody else meanwhile. */
+    /** The namespace's Git settings were changed concurrently. */
     public static final class GitMismatchException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
         private final long currentNumber;
 
-        /** Names the number of the settings, 0 if there are none. */
+        /** Takes the current version number of the settings, 0 if there are none. */
         public GitMismatchException(NamespaceName namespace, long currentNumber) {
             super("The settings of Git in namespace " + namespace + " have number " + currentNumber
                     + ": name it in If-Match, unless it is 0");
             this.currentNumber = currentNumber;
         }
 
-        /** Returns the number of the settings. */
         public long currentNumber() {
             return currentNumber;
         }
     }
 
-    /** The namespace follows no Git repository. */
+    /** The namespace is not backed by a Git repository. */
     public static final class NotFollowingException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
-        /** Names the namespace. */
         public NotFollowingException(NamespaceName namespace) {
             super("Namespace " + namespace + " follows no Git repository");
         }
     }
 
-    /** The repository of a namespace cannot be worked with now; it may be later. */
+    /** The namespace's Git repository is temporarily unavailable. */
     public static final class GitUnavailableException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
-        /** Says why. */
+        /** For a failed change. */
         public GitUnavailableException(NamespaceName namespace, String why) {
             super("Nothing was changed in namespace " + namespace + ". " + why);
         }
 
-        /** Says why a read cannot be answered. */
+        /** For a failed read. */
         public GitUnavailableException(String message) {
             super(message);
         }
     }
 
-    /** A gray release of the item runs, so nothing else is changed of it until that has ended. */
+    /** The item cannot be changed while a gray release of it is running. */
     public static final class GrayReleaseRunningException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -102,13 +98,12 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.item = item;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
     }
 
-    /** A document is not what its format says. */
+    /** A document failed validation. */
     public static final class InvalidDocumentException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -123,41 +118,40 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.line = line;
         }
 
-        /** Returns the format that the document was said to have. */
+        /** Returns the declared format. */
         public DocumentFormat format() {
             return format;
         }
 
-        /** Returns the first thing that is wrong. */
+        /** Returns the first error. */
         public DocumentError flaw() {
             return flaw;
         }
 
-        /** Returns the text of the line that the flaw is in. */
+        /** Returns the text of the line with the error. */
         public String line() {
             return line;
         }
     }
 
-    /** Others changed the item again and again at the same time. */
+    /** Retries were exhausted by concurrent changes to the item. */
     public static final class ItemContendedException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
         private final transient ItemKey item;
 
-        /** Names one of the items. */
+        /** Takes any one of the items involved. */
         public ItemContendedException(ItemKey item) {
             super("item " + item + " is being changed by others at the same time");
             this.item = item;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
     }
 
-    /** There is no such item, or not any more. */
+    /** The item does not exist or was deleted. */
     public static final class ItemNotFoundException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -168,13 +162,12 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.item = item;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
     }
 
-    /** The version was not published without review, or somebody has looked at it since. */
+    /** The version is not an emergency publication, or has already been reviewed. */
     public static final class NothingToReviewException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -187,18 +180,16 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.version = version;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
 
-        /** Returns the version that was to be reviewed. */
         public long version() {
             return version;
         }
     }
 
-    /** Whoever has published without review does not review it afterwards. */
+    /** The author of an emergency publication may not review it. */
     public static final class OwnReviewException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -211,36 +202,32 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.version = version;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
 
-        /** Returns the version that was to be reviewed. */
         public long version() {
             return version;
         }
     }
 
-    /** The namespace asks for review, so nothing is published in it but from an approved change set. */
+    /** The namespace requires review, so changes must come from an approved change set. */
     public static final class ReviewRequiredException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
         private final transient NamespaceName namespace;
 
-        /** Says that a namespace asks for review. */
         public ReviewRequiredException(NamespaceName namespace) {
             super("namespace " + namespace + " asks for review");
             this.namespace = namespace;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
     }
 
-    /** The rules of the namespace are not those that whoever sets others has seen. */
+    /** The namespace's rules have changed since the caller read them. */
     public static final class RulesMismatchException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -253,18 +240,17 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.currentNumber = currentNumber;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
 
-        /** Returns the number of the rules that hold. */
+        /** Returns the version number of the current rules. */
         public long currentNumber() {
             return currentNumber;
         }
     }
 
-    /** The item is not at the version that the author of a change believed to be current. */
+    /** The item's current version is not the expected one. */
     public static final class VersionMismatchException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -279,7 +265,6 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.currentVersion = currentVersion;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
@@ -303,18 +288,16 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.version = version;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
 
-        /** Returns the version that was asked for. */
         public long version() {
             return version;
         }
     }
 
-    /** The item exists, so whoever changes it must say which version they believe to be current. */
+    /** The item exists, so a change must state the expected version. */
     public static final class VersionRequiredException extends ConfigException {
         private static final long serialVersionUID = 1L;
 
@@ -327,12 +310,10 @@ public abstract sealed class ConfigException extends RuntimeException {
             this.currentVersion = currentVersion;
         }
 
-        /** Returns the item. */
         public ItemKey item() {
             return item;
         }
 
-        /** Returns the version that is current. */
         public long currentVersion() {
             return currentVersion;
         }

@@ -5,7 +5,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.HexFormat;
 
-/** The keys of configuration, see the package's description. */
+/** The store keys of configuration; see the package documentation. */
 final class ConfigKeys {
     private static final String HEAD = "config/head/";
     private static final String DELETED = "config/deleted/";
@@ -71,29 +71,29 @@ final class ConfigKeys {
         return Key.of(REVIEWED + item + '/' + HexFormat.of().toHexDigits(version));
     }
 
-    /** Returns the range of what waits for its review in a namespace. */
+    /** Returns the range of a namespace's emergency publications that await review. */
     static KeyRange unreviewed(NamespaceName namespace) {
         return KeyRange.prefix(UNREVIEWED + namespace + '/');
     }
 
-    /** Returns the range of what waits for its review between two versions of an item, both included. */
+    /** Returns the range of an item's emergency publications that await review, both bounds inclusive. */
     static KeyRange unreviewed(ItemKey item, long first, long last) {
         return new KeyRange(unreviewed(item, first), KeyRange.of(unreviewed(item, last)).to());
     }
 
-    /** Returns the range of what was reviewed afterwards between two versions of an item, both included. */
+    /** Returns the range of an item's reviewed emergency publications, both bounds inclusive. */
     static KeyRange reviewed(ItemKey item, long first, long last) {
         return new KeyRange(reviewed(item, first), KeyRange.of(reviewed(item, last)).to());
     }
 
-    /** Reads of which item something is that was published without review. */
+    /** Parses the item from the key of an emergency publication. */
     static ItemKey readEmergency(Key key) {
         String text = key.utf8();
         String prefix = text.startsWith(REVIEWED) ? REVIEWED : UNREVIEWED;
         return read(text.substring(prefix.length(), text.length() - NUMBER_DIGITS - 1));
     }
 
-    /** Reads which version that is. */
+    /** Parses the version from the key of an emergency publication. */
     static long readEmergencyVersion(Key key) {
         String text = key.utf8();
         return HexFormat.fromHexDigitsToLong(text, text.length() - NUMBER_DIGITS, text.length());
@@ -132,7 +132,7 @@ final class ConfigKeys {
     /** Reads the key of a current version. */
     static ItemKey readHead(Key key) {
         String text = key.utf8();
-        // The mark of a deletion stands in for the head.
+        // A deleted item has a deletion key instead of a head key.
         return read(text.substring((text.startsWith(DELETED) ? DELETED : HEAD).length()));
     }
 

@@ -7,12 +7,11 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What the metrics say of configuration. */
+/** Counters of new versions and emergency publications. */
 final class ConfigMetrics {
     private final Map<Action, Counter> changes = new EnumMap<>(Action.class);
     private final Counter emergencies;
 
-    /** Registers the metrics. */
     ConfigMetrics(MeterRegistry registry) {
         for (Action action : Action.values()) {
             changes.put(action, Counter.builder("roster.config.versions")

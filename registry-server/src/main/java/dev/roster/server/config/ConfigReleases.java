@@ -51,29 +51,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes, rolls back, deletes and finds configuration. May be used by any thread; methods that change something wait
- * for the store. Reads show this member's replica.
+ * Publishes, rolls back, deletes and reads configuration. Thread-safe. Writes block on the store; reads use the local
+ * replica.
  *
- * <p>Every change, and every list of changes, is one transaction, which holds only if the items are just as they were when it
- * was decided; otherwise the decision is made anew from what is there then. Decisions are made from a view that shows all that was acknowledged
- * before, so that nobody is refused because this member is behind. Each change makes a version, deletions included, and
- * drops those that the namespace does not keep any longer.
+ * <p>A change or list of changes is one optimistic transaction, recomputed and retried if its items changed meanwhile.
+ * It is computed from a linearizable view, so a lagging member never causes a rejection. Every change, including a
+ * deletion, creates a version and prunes those beyond the retention policy.
  */
 public final class ConfigReleases {
 
     /**
-     * How many versions of an item are kept, the current one included, unless the namespace has a {@link HistoryPolicy}. Older
-     * ones cannot be read or restored.
+     * How many versions of an item are kept, the current one included, unless the namespace has a
+     * {@link HistoryPolicy}. Older ones cannot be read or restored.
      */
     public static final int MAX_HISTORY = 100;
 
-    /** Longest document that is parsed in some tenths of a millisecond. */
+    /** Maximum length of a document that parses in under a millisecond. */
     private static final int LIGHT_CHARACTERS = 2048;
 
-    /** Aliases, several documents, placeholders, what Spring Boot is run for, and escapes that could spell any of it. */
+    /** Matches YAML aliases, multiple documents, placeholders, Spring keys, and escapes that could hide any of them. */
     private static final Pattern MAY_TAKE_LONG = Pattern.compile("\\*|---|\\$\\{|(?i:spring)|\\\\");
 
-    /** Items that a line of the log names. */
+    /** Maximum items listed in one log line. */
     private static final int MAX_NAMED = 10;
 
     private static final Logger log = LoggerFactory.getLogger(ConfigReleases.class);
@@ -86,23 +85,22 @@ public final class ConfigReleases {
     private final SecretVault vault;
     private final Upstream upstream;
 
-    /** Makes releases of documents without secrets; those with some are refused. */
+    /** Creates an instance that rejects documents with secrets. */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters) {
         this(store, clock, meters, SecretVault.closed(store, clock));
     }
 
     /**
-     * Makes the releases.
+     * Creates an instance without a Git upstream.
      *
-     * @param clock tells when a version was made; nothing is decided by it
-     * @param meters told of every change
+     * @param clock timestamps new versions
      * @param vault encrypts secrets before they are stored
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault) {
         this(store, clock, meters, vault, Upstream.NONE);
     }
 
-    /** Makes releases whose changes go to an upstream first, in namespaces that follow Git. */
+    /** Creates an instance that pushes changes in Git-backed namespaces upstream before storing them. */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
             Upstream upstream) {
         this.upstream = upstream;
@@ -117,15 +115,15 @@ public final class ConfigReleases {
      *
      * @throws VersionMismatchException if the expectation is not met
      * @throws VersionRequiredException if the item exists and nothing is expected
-     * @throws ReviewRequiredException if the namespace asks for review
+     * @throws ReviewRequiredException if the namespace requires review
      */
     public Published publish(Caller caller, ItemKey item, Publication publication, Expectation expected) {
         return apply(caller, new ItemChange.Publish(item, publication, expected));
     }
 
     /**
-     * Tells whether publishing a document surely takes no longer than other requests do. It is short and cannot unfold, has no secrets,
-     * is checked against no schema or quota, and goes to no repository.
+     * Returns whether publishing a document is certain to be cheap: it is short, cannot expand, has no secrets, is
+     * subject to no schema or quota, and is not pushed to Git.
      */
     public boolean isLight(ItemKey item, String content) {
         if (content.length() > LIGHT_CHARACTERS || MAY_TAKE_LONG.matcher(content).find()
@@ -141,14 +139,14 @@ public final class ConfigReleases {
     /**
      * Publishes the document of an earlier version again, as the next version.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
+     * @param expectedVersion the expected current version, null if not given
      * @param toVersion the version whose document is wanted
-     * @param comment why, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if not said
+     * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      * @throws ItemNotFoundException if the item does not exist
      * @throws VersionMismatchException if another version is current
      * @throws VersionRequiredException if no version is expected
-     * @throws VersionNotFoundException if that version never was, is no longer kept or records a deletion
-     * @throws ReviewRequiredException if the namespace asks for review
+     * @throws VersionNotFoundException if that version never existed, was pruned or is a deletion
+     * @throws ReviewRequiredException if the namespace requires review
      */
     public Release rollBack(Caller caller, ItemKey item, @Nullable Long expectedVersion, long toVersion,
             @Nullable String comment) {
@@ -156,28 +154,28 @@ public final class ConfigReleases {
     }
 
     /**
-     * Deletes an item. Its history stays, and the next publication goes on counting.
+     * Deletes an item. Its history is kept, and the next publication continues the numbering.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
+     * @param expectedVersion the expected current version, null if not given
      * @return the version that records the deletion
      * @throws ItemNotFoundException if the item does not exist
      * @throws VersionMismatchException if another version is current
      * @throws VersionRequiredException if no version is expected
-     * @throws ReviewRequiredException if the namespace asks for review
+     * @throws ReviewRequiredException if the namespace requires review
      */
     public ReleaseEntry delete(Caller caller, ItemKey item, @Nullable Long expectedVersion) {
         return apply(caller, new ItemChange.Delete(item, expectedVersion, null)).release().entry();
     }
 
     /**
-     * Publishes the document again that a deleted item had last.
+     * Restores a deleted item by republishing its last document.
      *
-     * @param expectedVersion the version that records the deletion, null if nothing is believed
-     * @param comment why, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if not said
+     * @param expectedVersion the version that records the deletion, null if not given
+     * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      * @throws ItemNotFoundException if there never was such an item
      * @throws VersionMismatchException if the item exists, or another version records its deletion
      * @throws VersionRequiredException if no version is expected
-     * @throws ReviewRequiredException if the namespace asks for review
+     * @throws ReviewRequiredException if the namespace requires review
      */
     public Release undelete(Caller caller, ItemKey item, @Nullable Long expectedVersion, @Nullable String comment) {
         return apply(caller, new ItemChange.Undelete(item, expectedVersion, comment)).release();
@@ -188,11 +186,11 @@ public final class ConfigReleases {
     }
 
     /**
-     * Makes changes of items, all of them or none.
+     * Applies item changes atomically.
      *
-     * @param changes 1 to {@value ChangePlan#MAX_CHANGES}, each of another item
-     * @return what came of each, in the same order and at the same revision
-     * @throws ConfigException why one of them was refused, as for that change alone
+     * @param changes 1 to {@value ChangePlan#MAX_CHANGES}, each for a different item
+     * @return one result per change, in order, all at the same revision
+     * @throws ConfigException if any change is rejected
      * @throws InvalidArgumentException if they are too many, or too large together
      */
     public List<Published> apply(Caller caller, List<ItemChange> changes) {
@@ -200,9 +198,9 @@ public final class ConfigReleases {
     }
 
     /**
-     * Makes changes of items, all of them or none, and lets them pass where their namespace asks for review.
+     * Applies item changes atomically, bypassing a required review in an emergency.
      *
-     * @param changes 1 to {@value ChangePlan#MAX_CHANGES}, each of another item of one namespace
+     * @param changes 1 to {@value ChangePlan#MAX_CHANGES}, each for a different item of one namespace
      * @param emergency why they cannot wait for review, see {@link Emergency#of}; null if they can
      */
     public List<Published> apply(Caller caller, List<ItemChange> changes, @Nullable Emergency emergency) {
@@ -227,11 +225,11 @@ public final class ConfigReleases {
     }
 
     /**
-     * Carries out a plan by one transaction. Checks no access and no rules of namespaces: whoever plans does. In a namespace
-     * that follows Git the changes go {@linkplain Upstream upstream} first, or are refused.
+     * Commits a plan in one transaction. The planner must check access and namespace rules. In a Git-backed namespace
+     * the changes are pushed {@linkplain Upstream upstream} first, or rejected.
      *
-     * @param planner plans from what is there; called again when that has changed meanwhile
-     * @return what came of each change, in the order of the plan
+     * @param planner builds the plan from a view; called again after a conflict
+     * @return one result per change, in plan order
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner) {
         return commit(planner, (compares, operations) -> Outcome
@@ -239,16 +237,16 @@ public final class ConfigReleases {
     }
 
     /**
-     * Carries out a plan, as {@link #commit(Function)} does, by a transaction that somebody else proposes.
+     * Like {@link #commit(Function)}, but the caller proposes the transaction.
      *
-     * @param proposer told what must hold and what to do then; it may do that in any way that is one transaction
+     * @param proposer must commit the given compares and operations atomically
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner,
             BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
         return carryOut(planner, (view, proposal) -> proposeEdit(view, proposal, proposer));
     }
 
-    /** Carries out a plan whose changes come from the repository that their namespace follows. */
+    /** Commits a plan whose changes were fetched from the namespace's Git repository. */
     public List<Published> commitFetched(Function<ReadView, ChangePlan> planner,
             BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
         return carryOut(planner, (_, proposal) -> proposer.apply(proposal.compares(), proposal.operations()));
@@ -292,7 +290,7 @@ public final class ConfigReleases {
 
     private List<ChangeDecision> decide(ReadView view, ChangePlan plan) {
         Instant now = clock.instant();
-        // Whoever may not read a secret must not find out by a schema what it says.
+        // A caller who may not read secrets must not be able to probe them through schema validation.
         Optional<Caller> caller = AuditContext.current().map(AuditContext.Act::caller);
         DocumentChecks checks = new DocumentChecks(view, ConfigChecks.tokens(vault,
                 namespace -> caller.filter(one -> one.readsSecrets(namespace)).isPresent()));
@@ -322,7 +320,7 @@ public final class ConfigReleases {
         });
     }
 
-    /** Rollbacks and the end of a gray release are not checked: what was published once may be published again. */
+    /** Rollbacks and gray promotions are not validated: what was published once may be published again. */
     private static void check(DocumentChecks checks, ItemChange change) {
         switch (change) {
             case ItemChange.Publish publish -> publish.publication().requireAllowed(publish.item(), checks);
@@ -375,7 +373,7 @@ public final class ConfigReleases {
      * Returns a version of an item, be it current or not, also after the item was deleted.
      *
      * @throws ItemNotFoundException if there never was such an item
-     * @throws VersionNotFoundException if that version never was, is no longer kept or records a deletion
+     * @throws VersionNotFoundException if that version never existed, was pruned or is a deletion
      */
     public Release getVersion(Caller caller, ItemKey item, long version) {
         return view(caller, item).getRelease(item, version);
@@ -387,7 +385,8 @@ public final class ConfigReleases {
      * @param limit most versions wanted, 1 or more
      * @param from where the page begins, null for the first page
      * @throws ItemNotFoundException if there never was such an item
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public HistoryPage listVersions(Caller caller, ItemKey item, int limit, HistoryPage.@Nullable Position from) {
         caller.require(Role.READER, item.place());
@@ -404,7 +403,8 @@ public final class ConfigReleases {
      * @param prefix what names must begin with, possibly empty
      * @param limit most items wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public ItemPage listItems(Caller caller, NamespaceName namespace, String prefix, int limit,
             ItemPage.@Nullable Position from) {
@@ -440,10 +440,10 @@ public final class ConfigReleases {
     }
 
     /**
-     * What came of a publication.
+     * The result of a publication.
      *
      * @param release the version that is now current
-     * @param first whether there was no such item before, be it that there never was or that it had been deleted
+     * @param first whether the item was created, for the first time or after a deletion
      */
     public record Published(Release release, boolean first) {}
 }

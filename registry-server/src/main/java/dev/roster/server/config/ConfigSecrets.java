@@ -10,13 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows documents to callers. Everything else hands documents around with their secrets encrypted, so an edge that forgets to
- * ask here tells nothing. May be used by any thread; it waits only if a data key has to be unwrapped first.
+ * Decrypts or masks secrets for callers. All other code passes documents with encrypted secrets, so an API that forgets
+ * this class leaks nothing. Thread-safe; blocks only to unwrap a data key.
  */
 public final class ConfigSecrets {
     private final SecretVault vault;
 
-    /** Makes it. */
     public ConfigSecrets(SecretVault vault) {
         this.vault = vault;
     }
@@ -45,13 +44,13 @@ public final class ConfigSecrets {
         return show(release, form(caller, release.item().namespace(), wanted));
     }
 
-    /** Returns a version in a form that the caller may see. */
+    /** Returns a version in the given form. Checks no access. */
     public Release show(Release release, SecretForm form) {
         String content = show(release.item(), release.entry().format(), release.content(), form);
         return content.equals(release.content()) ? release : new Release(release.item(), release.entry(), content);
     }
 
-    /** Returns a document of an item in a form that the caller may see. */
+    /** Returns an item's document in the given form. Checks no access. */
     public String show(ItemKey item, DocumentFormat format, String content, SecretForm form) {
         return switch (form) {
             case MASKED -> SecretText.mask(content);

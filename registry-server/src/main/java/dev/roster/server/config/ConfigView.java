@@ -21,11 +21,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Configuration at one revision. Checks no access. May be used by any thread, as long as its view of the store. */
+/** Configuration at one revision. Checks no access. Thread-safe for as long as its store view is usable. */
 public final class ConfigView {
     private final ReadView view;
 
-    /** Shows what a view of the store holds of configuration. */
     public ConfigView(ReadView view) {
         this.view = view;
     }
@@ -35,7 +34,7 @@ public final class ConfigView {
         return view.revision().value();
     }
 
-    /** Returns the store revision since which the current version of an item is that, if the item exists. */
+    /** Returns the store revision at which the item's current version was written, if the item exists. */
     public OptionalLong currentSince(ItemKey item) {
         Optional<KeyValue> head = view.find(ConfigKeys.head(item));
         return head.isPresent() ? OptionalLong.of(head.get().modified().value()) : OptionalLong.empty();
@@ -66,8 +65,9 @@ public final class ConfigView {
      * Returns a version of an item.
      *
      * @param version its number, null for the current one
-     * @throws ItemNotFoundException if there never was such an item, or the current version of one that does not exist is wanted
-     * @throws VersionNotFoundException if that version never was, is no longer kept or records a deletion
+     * @throws ItemNotFoundException if there never was such an item, or the current version of one that does not exist
+     *     is wanted
+     * @throws VersionNotFoundException if that version never existed, was pruned or is a deletion
      */
     public Release getRelease(ItemKey item, @Nullable Long version) {
         return version == null
@@ -96,7 +96,7 @@ public final class ConfigView {
         return heads(range, wanted, limit).stream().map(head -> ConfigKeys.readHead(head.key())).toList();
     }
 
-    /** Returns the version that a gray release of an item has for some, if one runs. */
+    /** Returns the version staged by the item's gray release, if one is running. */
     public OptionalLong grayVersion(ItemKey item) {
         Optional<KeyValue> staged = view.find(GrayMark.of(item)).flatMap(_ -> view.find(ConfigKeys.staged(item)));
         return staged.isPresent()
@@ -104,14 +104,14 @@ public final class ConfigView {
                 : OptionalLong.empty();
     }
 
-    /** Returns a version of an item, unless it never was, is no longer kept, or records a deletion. */
+    /** Returns a version of an item, unless it never existed, was pruned or is a deletion. */
     public Optional<Release> findVersion(ItemKey item, long version) {
         return version < 1
                 ? Optional.empty()
                 : storedVersion(item, version).filter(release -> release.entry().action() != Action.DELETED);
     }
 
-    /** Returns the last thing that happened to an item, which may be its deletion; empty if there never was one. */
+    /** Returns the item's current version or its deletion; empty if the item never existed. */
     public Optional<ReleaseEntry> findLast(ItemKey item) {
         return view.find(ConfigKeys.head(item))
                 .or(() -> view.find(ConfigKeys.deleted(item)))
@@ -139,7 +139,7 @@ public final class ConfigView {
         return page(after == null ? all : all.after(ConfigKeys.deleted(new ItemKey(namespace, after))), wanted, limit);
     }
 
-    /** Returns the items of a namespace that were published or deleted last, the last first. */
+    /** Returns the most recently published or deleted items of a namespace, newest first. */
     public List<ItemKey> lastChanged(NamespaceName namespace, Predicate<ItemKey> wanted, int limit) {
         return Stream.of(ConfigKeys.heads(namespace, ""), ConfigKeys.deletions(namespace, ""))
                 .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
@@ -155,7 +155,7 @@ public final class ConfigView {
         return new ItemPage(revision(), items, heads.size() > limit);
     }
 
-    /** Reads on behind those that are not wanted, so that the list does not tell how many they are. */
+    /** Keeps reading past filtered items, so that the page size does not reveal how many were hidden. */
     private List<KeyValue> heads(KeyRange all, Predicate<ItemKey> wanted, int limit) {
         List<KeyValue> heads = new ArrayList<>();
         KeyRange rest = all;
@@ -232,7 +232,7 @@ public final class ConfigView {
     }
 
     /**
-     * Some of the items of a namespace at one revision.
+     * A page of a namespace's items at one revision.
      *
      * @param revision the store revision that this shows
      * @param items ordered by name
@@ -252,7 +252,7 @@ public final class ConfigView {
         public record Entry(ItemKey item, ReleaseEntry current) {}
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param after the last item of the page before
@@ -261,7 +261,7 @@ public final class ConfigView {
     }
 
     /**
-     * Some of the versions of an item at one revision.
+     * A page of an item's versions at one revision.
      *
      * @param revision the store revision that this shows
      * @param versions newest first
@@ -273,7 +273,7 @@ public final class ConfigView {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param before the oldest version of the page before

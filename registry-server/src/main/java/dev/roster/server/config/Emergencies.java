@@ -32,15 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions that were published without the review that their namespace asks for. They wait until somebody else has looked at them.
- * May be used by any thread; a review waits for the store.
+ * Emergency publications: versions that bypassed a required review and await one by another user. Thread-safe; a review
+ * blocks on the store.
  *
- * <p>They have keys of their own, which programs that do not know them leave alone. So nothing has to be agreed on before, which
- * members that are away would prevent just when there is an emergency.
+ * <p>They use separate keys that older versions ignore. So they need no cluster version agreement, which unreachable
+ * members would block exactly when there is an emergency.
  */
 public final class Emergencies {
 
-    /** Most versions of a namespace that wait for their review; then some have to be reviewed first. */
+    /** Maximum unreviewed versions per namespace; further emergency publications are rejected. */
     public static final int MAX_WAITING = 1000;
 
     private static final int VERSION = 1;
@@ -48,7 +48,6 @@ public final class Emergencies {
     private final Store store;
     private final InstantSource clock;
 
-    /** Makes it. */
     public Emergencies(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
@@ -61,21 +60,21 @@ public final class Emergencies {
      * @param version its number
      * @param emergency by whom, and why
      * @param at when
-     * @param review what came of the review, null while it waits for one
+     * @param review null while the review is pending
      */
     public record Unreviewed(ItemKey item, long version, Emergency emergency, Instant at, @Nullable Review review) {}
 
     /**
-     * A review afterwards.
+     * The review of an emergency publication.
      *
-     * @param by name of the user who has looked at it
-     * @param comment what they say of it, null if nothing
+     * @param by the reviewer's user name
+     * @param comment null if none
      * @param at when
      */
     public record Review(String by, @Nullable String comment, Instant at) {}
 
     /**
-     * What waits for review in a namespace at one revision.
+     * The emergency publications of a namespace that await review, at one revision.
      *
      * @param revision the store revision that this shows
      * @param versions by item and number, as far as the caller may see them
@@ -86,7 +85,7 @@ public final class Emergencies {
         }
     }
 
-    /** Returns what waits for review in a namespace. */
+    /** Returns the emergency publications of a namespace that await review. */
     public Waiting waiting(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         ReadView view = store.view();
@@ -95,7 +94,7 @@ public final class Emergencies {
                         .filter(one -> caller.may(Role.READER, one.item().place())).toList());
     }
 
-    /** Returns those between two versions of an item, both included, that were published without review. */
+    /** Returns an item's emergency publications between two versions, both inclusive. */
     public List<Unreviewed> between(Caller caller, ItemKey item, long first, long last) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
@@ -106,9 +105,9 @@ public final class Emergencies {
     }
 
     /**
-     * Notes that somebody has looked at a version. Whoever does not agree publishes another one besides.
+     * Marks a version as reviewed. There is no rejection: a reviewer who disagrees also publishes a new version.
      *
-     * @param comment what they say of it, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if nothing
+     * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      * @throws NothingToReviewException if it does not wait for a review
      * @throws OwnReviewException if the caller has published it
      */
@@ -139,7 +138,7 @@ public final class Emergencies {
         }).orElseThrow(() -> new ItemContendedException(item));
     }
 
-    /** Refuses a further emergency where very many were left without their review. */
+    /** Rejects an emergency publication if too many await review. */
     static void requireRoom(ReadView view, NamespaceName namespace) {
         long waiting = view.count(ConfigKeys.unreviewed(namespace));
         if (waiting >= MAX_WAITING) {
@@ -148,13 +147,13 @@ public final class Emergencies {
         }
     }
 
-    /** Returns what notes that a version is to be reviewed afterwards. */
+    /** Returns the operation that marks a version as awaiting review. */
     static Operation put(ItemKey item, ReleaseEntry entry, Emergency emergency) {
         return new PutKey(ConfigKeys.unreviewed(item, entry.version()),
                 write(new Unreviewed(item, entry.version(), emergency, entry.publishedAt(), null)));
     }
 
-    /** Returns what forgets reviews of versions that are no longer kept; those that still wait stay. */
+    /** Returns the operations that delete the reviews of pruned versions. Pending reviews are kept. */
     static List<Operation> forget(ReadView view, ItemKey item, long first, long last) {
         KeyRange reviewed = ConfigKeys.reviewed(item, first, last);
         return view.read(reviewed, 1).keys().isEmpty()

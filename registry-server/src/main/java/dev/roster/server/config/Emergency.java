@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why changes are published at once although their namespace asks for review. They are reviewed afterwards, see {@link Emergencies}.
+ * The justification for bypassing a required review. The changes are reviewed afterwards, see {@link Emergencies}.
  *
  * @param by name of the user who does it
  * @param reason why they cannot wait, in one line
@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
  */
 public record Emergency(String by, String reason, long changeSet) {
 
-    /** Longest reason, in characters: the audit log has it whole. */
+    /** Maximum length of the reason, so that it fits the audit log untruncated. */
     public static final int MAX_REASON_CHARACTERS = 200;
 
-    /** What the audit log says was done. */
+    /** The action name in the audit log. */
     static final String ACTION = "config.publish-emergency";
 
     private static final Pattern REASON = Pattern
             .compile("(?=.*\\S)[^\\p{Cntrl}\\u0085\\u2028\\u2029]{1," + MAX_REASON_CHARACTERS + "}");
 
     /**
-     * Lets somebody publish without review who may set the rules of the namespace, since they could switch review off as well. An
-     * application may not: somebody has to answer for it.
+     * Authorizes an emergency publication. Namespace admins may do this, since they could also turn review off.
+     * Applications may not: a person must be accountable.
      *
      * @param reason null if the changes are to be reviewed
      * @return null if they are to be reviewed
      * @throws dev.roster.server.security.AccessException.ForbiddenException if the caller may not
-     * @throws InvalidArgumentException if that is no reason
+     * @throws InvalidArgumentException if the reason is blank, too long or not a single line
      */
     public static @Nullable Emergency of(Caller caller, NamespaceName namespace, @Nullable String reason,
             long changeSet) {
@@ -50,7 +50,7 @@ public record Emergency(String by, String reason, long changeSet) {
         return new Emergency(caller.name(), reason, changeSet);
     }
 
-    /** Has the audit log say by a name of its own what is done. */
+    /** Records the action in the audit log as an emergency publication. */
     void note(NamespaceName namespace) {
         AuditContext.rename(ACTION);
         AuditContext.note("review in namespace " + namespace, "required", "left for afterwards: " + reason);

@@ -6,7 +6,7 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 
-/** The key that a namespace has while it follows a Git repository. While it is there, items change only together with the repository. */
+/** The key that marks a namespace as Git-backed. While it exists, items change only together with the repository. */
 public final class GitMark {
     private static final String SOURCE = "config/git/source/";
 
@@ -22,7 +22,7 @@ public final class GitMark {
         return KeyRange.prefix(SOURCE);
     }
 
-    /** Returns the namespaces that follow a repository, by name. */
+    /** Returns the Git-backed namespaces, ordered by name. */
     public static List<NamespaceName> following(ReadView view) {
         return view.read(all(), Integer.MAX_VALUE).keys().stream()
                 .map(source -> namespace(source.key())).toList();

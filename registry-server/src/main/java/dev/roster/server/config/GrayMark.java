@@ -5,8 +5,8 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 
 /**
- * The key that an item has while a gray release of it runs, {@code config/gray/<namespace>/<item>}. While it is there nothing
- * else is changed of the item; what it holds is known to those who run gray releases.
+ * The key that marks an item's running gray release, {@code config/gray/<namespace>/<item>}. While it exists the item
+ * accepts no other change. Its value belongs to {@code config.gray}.
  */
 public final class GrayMark {
     private static final String GRAY = "config/gray/";

@@ -23,20 +23,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much history namespaces keep. What a policy leaves out goes when the item gets its next version. May be used by any thread;
- * a change waits for the store.
+ * History retention policies of namespaces. Old versions are pruned when an item gets its next version. Thread-safe;
+ * writes block on the store.
  */
 public final class HistoryPolicies {
     private static final int VERSION = 1;
 
     private final Store store;
 
-    /** Keeps them in a store. */
     public HistoryPolicies(Store store) {
         this.store = store;
     }
 
-    /** Returns the policy of a namespace as this member's replica shows it. */
+    /** Returns the policy of a namespace from the local replica. */
     public HistoryPolicy get(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, null);
         return read(store.view(), namespace);
@@ -46,8 +45,8 @@ public final class HistoryPolicies {
      * Sets the policy of a namespace.
      *
      * @param expectedNumber number of the policy that the caller has seen
-     * @param policy the policy; its number does not matter
-     * @throws RulesMismatchException if another one holds
+     * @param policy the new policy; its number is ignored
+     * @throws RulesMismatchException if the current policy has another number
      */
     public HistoryPolicy set(Caller caller, NamespaceName namespace, long expectedNumber, HistoryPolicy policy) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -104,26 +103,25 @@ public final class HistoryPolicies {
      * How much history a namespace keeps of each item.
      *
      * @param maxVersions most versions, deletions included, {@value #MIN_VERSIONS} to {@value #MAX_VERSIONS}
-     * @param maxAge versions that were published longer ago go, save for the last two; 1 to 3,650 days, null for no such bound
-     * @param number 0 for the policy that holds without any being set, one more for each time that it is
+     * @param maxAge older versions are pruned, except the last two; 1 to 3,650 days, null for no age limit
+     * @param number 0 for the default policy, incremented on each update
      */
     public record HistoryPolicy(int maxVersions, @Nullable Duration maxAge, long number) {
 
-        /** Fewest versions that may be kept: the current one and the one that an undo leads to. */
+        /** Lower bound of {@code maxVersions}: the current version and one to roll back to. */
         public static final int MIN_VERSIONS = 2;
 
-        /** Most versions that may be kept: their documents stay in memory. */
+        /** Upper bound of {@code maxVersions}, because the documents are kept in memory. */
         public static final int MAX_VERSIONS = 1000;
 
-        /** Longest bound of age. */
         static final Duration MAX_AGE = Duration.ofDays(3650);
 
         private static final Duration MIN_AGE = Duration.ofDays(1);
 
-        /** What holds in a namespace that sets no policy. */
+        /** The policy of a namespace that sets none. */
         public static final HistoryPolicy DEFAULT = new HistoryPolicy(ConfigReleases.MAX_HISTORY, null, 0);
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects values out of range with {@link InvalidArgumentException}. */
         public HistoryPolicy {
             if (maxVersions < MIN_VERSIONS || maxVersions > MAX_VERSIONS) {
                 throw new InvalidArgumentException("maxVersions", maxVersions, MIN_VERSIONS + " to " + MAX_VERSIONS);

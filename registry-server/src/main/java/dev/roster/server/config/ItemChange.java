@@ -2,89 +2,88 @@ package dev.roster.server.config;
 
 import org.jspecify.annotations.Nullable;
 
-/** What somebody wants done to one item, and what they believe of it. */
+/** A requested change to one item, with the state that its author expects. */
 public sealed interface ItemChange {
 
-    /** Returns the item. */
     ItemKey item();
 
     /**
      * Publishes a document as the next version.
      *
-     * @param expected what the author believes of the item
+     * @param expected the expected state of the item
      */
     record Publish(ItemKey item, Publication publication, Expectation expected) implements ItemChange {}
 
     /**
      * Publishes the document of an earlier version again, as the next version.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
+     * @param expectedVersion the expected current version, null if not given
      * @param toVersion the version whose document is wanted
-     * @param comment why, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if not said
+     * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      */
     record RollBack(ItemKey item, @Nullable Long expectedVersion, long toVersion, @Nullable String comment)
             implements
                 ItemChange {
-        /** Refuses a comment that is too long. */
+        /** Rejects a comment that is too long. */
         public RollBack {
             Publication.checkComment(comment);
         }
     }
 
     /**
-     * Deletes the item. Its history stays, and the next publication goes on counting.
+     * Deletes the item. Its history is kept, and the next publication continues the numbering.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
+     * @param expectedVersion the expected current version, null if not given
      * @param comment why, as for a rollback
      */
     record Delete(ItemKey item, @Nullable Long expectedVersion, @Nullable String comment) implements ItemChange {
-        /** Refuses a comment that is too long. */
+        /** Rejects a comment that is too long. */
         public Delete {
             Publication.checkComment(comment);
         }
     }
 
     /**
-     * Publishes the document again that a deleted item had last.
+     * Restores a deleted item by republishing its last document.
      *
-     * @param expectedVersion the version that records the deletion, null if nothing is believed
+     * @param expectedVersion the version that records the deletion, null if not given
      * @param comment why, as for a rollback
      */
     record Undelete(ItemKey item, @Nullable Long expectedVersion, @Nullable String comment) implements ItemChange {
-        /** Refuses a comment that is too long. */
+        /** Rejects a comment that is too long. */
         public Undelete {
             Publication.checkComment(comment);
         }
     }
 
     /**
-     * Makes a document the next version without making that the current one: a gray release begins.
+     * Starts a gray release: stores a document as the next version without making it current.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
+     * @param expectedVersion the expected current version, null if not given
      */
     record Stage(ItemKey item, @Nullable Long expectedVersion, Publication publication) implements ItemChange {}
 
     /**
-     * Publishes the document of a staged version again, as the next version and for everybody: a gray release ends well.
+     * Completes a gray release: republishes the staged document as the next version, for all clients.
      *
-     * @param expectedVersion the version believed to be current
-     * @param staged the version whose document it is
+     * @param expectedVersion the expected current version
+     * @param staged the staged version
      * @param comment why, as for a rollback
      */
     record Promote(ItemKey item, long expectedVersion, long staged, @Nullable String comment) implements ItemChange {
-        /** Refuses a comment that is too long. */
+        /** Rejects a comment that is too long. */
         public Promote {
             Publication.checkComment(comment);
         }
     }
 
-    /** What the author of a change believes of the item. A change is refused when it is not so. */
+    /** The precondition of a change. The change is rejected if it does not hold. */
     sealed interface Expectation {
 
-        /** Says nothing: good enough for an item that does not exist, refused for one that does. */
+        /** No precondition given: accepted for a new item, rejected for an existing one. */
         record Unstated() implements Expectation {}
 
-        /** There is no such item, or not any more. */
+        /** The item does not exist or was deleted. */
         record Absent() implements Expectation {}
 
         /**

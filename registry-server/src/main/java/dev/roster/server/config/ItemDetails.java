@@ -10,35 +10,31 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people say of an item, beside its versions.
+ * An item's metadata, independent of its versions.
  *
- * @param labels at most {@value #MAX_LABELS}, ordered by key; keys of 1 to 63 lower-case letters, digits, dots, hyphens,
- *     underscores and slashes, values to {@value #MAX_VALUE_CHARACTERS} characters
- * @param owner who answers for it, to {@value #MAX_OWNER_CHARACTERS} characters, null if not said
- * @param description what it is for, to {@value #MAX_DESCRIPTION_CHARACTERS} characters, null if not said
- * @param number one more for each time that it was set; 0 if it never was
+ * @param labels at most {@value #MAX_LABELS}, ordered by key; keys of 1 to 63 lower-case letters, digits, dots,
+ *     hyphens, underscores and slashes, values to {@value #MAX_VALUE_CHARACTERS} characters
+ * @param owner optional, at most {@value #MAX_OWNER_CHARACTERS} characters
+ * @param description optional, at most {@value #MAX_DESCRIPTION_CHARACTERS} characters
+ * @param number incremented on each update; 0 if never set
  */
 public record ItemDetails(SortedMap<String, String> labels, @Nullable String owner, @Nullable String description,
         long number) {
 
-    /** Most labels. */
     public static final int MAX_LABELS = 32;
 
-    /** Longest value of a label. */
     public static final int MAX_VALUE_CHARACTERS = 128;
 
-    /** Longest owner. */
     public static final int MAX_OWNER_CHARACTERS = 200;
 
-    /** Longest description. */
     public static final int MAX_DESCRIPTION_CHARACTERS = 2000;
 
-    /** What is known of an item of which nobody said anything. */
+    /** The details of an item that has none set. */
     public static final ItemDetails NONE = new ItemDetails(new TreeMap<>(), null, null, 0);
 
     private static final Pattern KEY = Pattern.compile("[a-z0-9]([a-z0-9._/-]{0,61}[a-z0-9])?");
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}. */
+    /** Rejects values out of range with {@link InvalidArgumentException}. */
     public ItemDetails {
         if (labels.size() > MAX_LABELS) {
             throw new InvalidArgumentException("labels", labels.size() + " labels", "at most " + MAX_LABELS);
@@ -64,7 +60,7 @@ public record ItemDetails(SortedMap<String, String> labels, @Nullable String own
         }
     }
 
-    /** Returns these with what others say added; those win. The number stays. */
+    /** Merges other details into these; the others take precedence. Keeps this number. */
     public ItemDetails with(ItemDetails others) {
         SortedMap<String, String> all = new TreeMap<>(labels);
         all.putAll(others.labels);
@@ -72,7 +68,6 @@ public record ItemDetails(SortedMap<String, String> labels, @Nullable String own
                 others.description == null ? description : others.description, number);
     }
 
-    /** Tells whether it says nothing. */
     public boolean isEmpty() {
         return labels.isEmpty() && owner == null && description == null;
     }

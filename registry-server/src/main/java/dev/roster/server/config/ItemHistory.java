@@ -3,12 +3,12 @@ package dev.roster.server.config;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 
-/** What is done to the versions of an item that are no longer wanted, for those who plan changes. */
+/** History operations for use in change plans. */
 public final class ItemHistory {
     private ItemHistory() {}
 
     /**
-     * Returns what forgets the versions before one. Their numbers are not used again.
+     * Returns the operation that deletes all versions before the given one. Their numbers are not reused.
      *
      * @param version 2 or more
      */

@@ -12,7 +12,7 @@ import dev.roster.server.security.AccessScope.Kind;
  */
 public record ItemKey(NamespaceName namespace, ItemName name) {
 
-    /** Returns where it is, for the decision who may do something to it. */
+    /** Returns the item's scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(Kind.ITEMS, namespace, name.value());
     }

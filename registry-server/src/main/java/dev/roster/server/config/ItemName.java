@@ -4,15 +4,15 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NameForm;
 
 /**
- * Name of a configuration item within its namespace, such as {@code orders} or {@code orders-production}. Upper and lower
- * case are different.
+ * Name of a configuration item within its namespace, such as {@code orders} or {@code orders-production}. Upper and
+ * lower case are different.
  *
  * @param value 1 to 128 letters, digits, dots, hyphens and underscores, beginning and ending with a letter or a digit
  */
 public record ItemName(String value) implements Comparable<ItemName> {
     private static final NameForm FORM = NameForm.of("._-", 128);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code item}. */
+    /** Rejects an invalid name with {@link InvalidArgumentException}, field {@code item}. */
     public ItemName {
         if (!FORM.accepts(value)) {
             throw new InvalidArgumentException("item", value, "1 to 128 letters, digits, dots, hyphens and underscores,"
@@ -20,7 +20,6 @@ public record ItemName(String value) implements Comparable<ItemName> {
         }
     }
 
-    /** Tells whether a text is one. */
     public static boolean isValid(String text) {
         return FORM.accepts(text);
     }

@@ -19,31 +19,30 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What people say of items: labels, owner, description. It belongs to the name, and stays when the item is deleted. May be used
- * by any thread; a change waits for the store.
+ * Stores item details: labels, owner and description. They belong to the name and survive the item's deletion.
+ * Thread-safe; writes block on the store.
  */
 public final class ItemNotes {
     private static final int VERSION = 1;
 
     private final Store store;
 
-    /** Keeps them in a store. */
     public ItemNotes(Store store) {
         this.store = store;
     }
 
-    /** Returns what is said of an item as this member's replica shows it. */
+    /** Returns an item's details from the local replica. */
     public ItemDetails get(Caller caller, ItemKey item) {
         caller.require(Role.READER, item.place());
         return read(store.view(), item);
     }
 
     /**
-     * Sets what is said of an item.
+     * Sets an item's details.
      *
      * @param expectedNumber number of the details that the caller has seen, 0 for none
-     * @param details what to say; its number does not matter
-     * @throws VersionMismatchException if something else is said
+     * @param details the new details; their number is ignored
+     * @throws VersionMismatchException if the current details have another number
      */
     public ItemDetails set(Caller caller, ItemKey item, long expectedNumber, ItemDetails details) {
         caller.require(Role.EDITOR, item.place());
@@ -59,18 +58,18 @@ public final class ItemNotes {
         return next;
     }
 
-    /** Returns what is said of an item at a revision. */
+    /** Returns an item's details at a revision. */
     public static ItemDetails read(ReadView view, ItemKey item) {
         return view.find(ConfigKeys.details(item)).map(ItemNotes::read).orElse(ItemDetails.NONE);
     }
 
-    /** Returns what says something of an item, for those who plan changes. */
+    /** Returns the operation that sets an item's details, for use in change plans. */
     public static Operation put(ReadView view, ItemKey item, ItemDetails details) {
         ItemDetails next = numbered(details, read(view, item).number() + 1);
         return new PutKey(ConfigKeys.details(item), write(next)).withoutPrevious();
     }
 
-    /** Returns what holds until something else is said of an item. */
+    /** Returns the compare that holds while an item's details are unchanged. */
     public static Compare unchanged(ReadView view, ItemKey item) {
         Key key = ConfigKeys.details(item);
         return view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))

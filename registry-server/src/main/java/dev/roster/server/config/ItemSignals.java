@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes listeners when something may have changed for them, by one watch for the whole member. Whoever subscribes first and reads
- * then misses nothing. Thread-safe. Listeners only hand their work to another thread, and whoever subscribes bounds their number.
+ * Notifies listeners of possible item changes, using one store watch per member. Subscribe first and then read to miss
+ * nothing. Thread-safe. Listeners must only hand work to another thread; callers must bound their number.
  */
 public final class ItemSignals implements AutoCloseable {
 
@@ -29,24 +29,24 @@ public final class ItemSignals implements AutoCloseable {
     private final Map<Object, Set<Subscription>> subscriptions = new HashMap<>();
     private @Nullable Watch watch;
 
-    /** Makes it. It watches from the first subscription on. */
+    /** The store watch starts with the first subscription. */
     public ItemSignals(Store store) {
         this.store = store;
     }
 
-    /** Follows items, whether or not they exist. Checks no access. */
+    /** Subscribes to items, which need not exist. Checks no access. */
     public Subscription follow(Collection<ItemKey> items, Runnable listener) {
         return subscribe(List.copyOf(items), listener);
     }
 
-    /** Follows which names a namespace has. */
+    /** Subscribes to the set of item names in a namespace. */
     public Subscription followNames(NamespaceName namespace, Runnable listener) {
         return subscribe(List.of(namespace), listener);
     }
 
     @Override
     public void close() {
-        // Outside the lock: it waits for a call that may need it.
+        // Outside the lock: closing waits for a running callback, which may need the lock.
         takeWatch().ifPresent(Watch::close);
     }
 
@@ -84,7 +84,6 @@ public final class ItemSignals implements AutoCloseable {
         return listeners(subscriptions.keySet());
     }
 
-    /** One listener. */
     public final class Subscription {
 
         private final List<?> subjects;
@@ -95,7 +94,7 @@ public final class ItemSignals implements AutoCloseable {
             this.listener = listener;
         }
 
-        /** Ends it. A waking that is under way may still arrive. */
+        /** Cancels the subscription. A notification in flight may still arrive. */
         public void cancel() {
             unsubscribe(this);
         }

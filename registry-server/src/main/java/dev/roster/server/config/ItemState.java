@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the keys of an item that change were at some moment, and what may follow.
+ * A snapshot of an item's mutable keys, with the compares and operations for its next version.
  *
  * @param item which item
  * @param head the current version, null if the item does not exist
  * @param deleted the deletion, null if the item exists or never was
- * @param staged the version that a gray release began with last, null if there was none
+ * @param staged the last version staged by a gray release, null if none
  * @param gray the gray release that runs, null if none does
  */
 record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue deleted, @Nullable KeyValue staged,
@@ -30,7 +30,6 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
                 view.find(GrayMark.of(item)).orElse(null));
     }
 
-    /** Tells whether a gray release of the item runs. */
     boolean hasGrayRelease() {
         return gray != null;
     }
@@ -50,13 +49,13 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
         return stored == null ? 0 : ReleaseRecord.readEntry(stored).version();
     }
 
-    /** Returns what holds as long as the item is in this state. */
+    /** Returns the compares that hold while the item is in this state. */
     List<Compare> unchanged() {
         return List.of(unchanged(ConfigKeys.head(item), head), unchanged(ConfigKeys.deleted(item), deleted),
                 unchanged(ConfigKeys.staged(item), staged), unchanged(GrayMark.of(item), gray));
     }
 
-    /** Returns what makes a version the last one. */
+    /** Returns the operations that store a new version. */
     List<Operation> next(ReleaseEntry entry, String content) {
         Key headKey = ConfigKeys.head(item);
         Key deletedKey = ConfigKeys.deleted(item);
@@ -76,9 +75,9 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
     }
 
     /**
-     * Returns what drops the versions that the history no longer keeps, but never the current one, which staged ones may leave far
-     * behind. Versions are stored without a gap but for that one, so they are looked for from the newest on: a range from the first
-     * version on would lead over all that were dropped and that the store still has in its past.
+     * Returns the operations that prune old versions. The current version is always kept, although staged versions may
+     * leave it far behind. Apart from it, stored versions are contiguous, so the search goes backwards: a range from
+     * version 1 would scan all pruned versions that are still in the store's history.
      *
      * @param view what this state was read from
      * @param entry the version that becomes the last one

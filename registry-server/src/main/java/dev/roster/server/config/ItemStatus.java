@@ -3,7 +3,7 @@ package dev.roster.server.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item as it is at some revision, or the fact that it does not exist then.
+ * An item's state at some revision, which may be that it does not exist.
  *
  * @param item which one
  * @param release the current version, null if there is no such item

@@ -9,18 +9,17 @@ import dev.roster.server.store.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Proposes changes of any size together with their entry of the audit log. May be used by any thread; waits for the store. */
+/** Commits changes of any size together with their audit entry. Thread-safe; blocks on the store. */
 public final class LargeChanges {
     private final LargeTxn large;
     private final AuditStamp stamp;
 
-    /** Proposes by a transaction in parts, to which a stamp adds the entry. */
     public LargeChanges(LargeTxn large, AuditStamp stamp) {
         this.large = large;
         this.stamp = stamp;
     }
 
-    /** Commits as {@link LargeTxn} does. The parts are no changes of their own: the entry comes with the command that carries them out. */
+    /** Commits like {@link LargeTxn}. The parts are not audited; the command that applies them has the entry. */
     public TxnResult commit(List<Compare> compares, List<Operation> operations, LargeTxn.Listener listener) {
         AuditContext.Act act = AuditContext.current().orElse(null);
         List<Operation> all = new ArrayList<>(operations);

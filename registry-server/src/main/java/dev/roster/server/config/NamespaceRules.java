@@ -23,18 +23,17 @@ import dev.roster.server.store.ValueWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** What namespaces ask of those who publish in them. May be used by any thread; a change waits for the store. */
+/** The review rules of namespaces. Thread-safe; writes block on the store. */
 public final class NamespaceRules {
     private static final int VERSION = 1;
 
     private final Store store;
 
-    /** Makes the rules. */
     public NamespaceRules(Store store) {
         this.store = store;
     }
 
-    /** Returns the rules of a namespace as this member's replica shows them. */
+    /** Returns the rules of a namespace from the local replica. */
     public ReviewRules get(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, null);
         return read(store.view(), namespace);
@@ -44,8 +43,8 @@ public final class NamespaceRules {
      * Sets the rules of a namespace. They hold for what is published or approved from then on.
      *
      * @param expectedNumber number of the rules that the caller has seen
-     * @param rules the rules; their number does not matter
-     * @throws RulesMismatchException if others hold
+     * @param rules the new rules; their number is ignored
+     * @throws RulesMismatchException if the current rules have another number
      */
     public ReviewRules set(Caller caller, NamespaceName namespace, long expectedNumber, ReviewRules rules) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -84,9 +83,9 @@ public final class NamespaceRules {
     }
 
     /**
-     * Sees to it that a namespace may be changed without a change set.
+     * Checks that a namespace may be changed without a change set.
      *
-     * @throws ReviewRequiredException if it asks for review
+     * @throws ReviewRequiredException if it requires review
      */
     public static void requireNoReview(ReadView view, NamespaceName namespace) {
         if (read(view, namespace).reviewRequired()) {
@@ -94,7 +93,7 @@ public final class NamespaceRules {
         }
     }
 
-    /** Returns what holds as long as the rules of a namespace are those of a view. */
+    /** Returns the compare that holds while a namespace's rules are unchanged. */
     public static Compare unchanged(ReadView view, NamespaceName namespace) {
         Key key = ConfigKeys.rules(namespace);
         return unchanged(key, view.find(key));
@@ -118,22 +117,21 @@ public final class NamespaceRules {
     }
 
     /**
-     * What a namespace asks of whoever publishes in it.
+     * The review requirements of a namespace.
      *
      * @param reviewRequired whether changes are only published from a change set that was approved
      * @param approvals how many approvals a change set needs when it is reviewed, 1 to {@value #MAX_APPROVALS}
-     * @param ownApproval whether those who wrote a change set may approve it
-     * @param number 0 for the rules that hold without any being set, one more for each time that they are
+     * @param ownApproval whether a change set's authors may approve it
+     * @param number 0 for the default rules, incremented on each update
      */
     public record ReviewRules(boolean reviewRequired, int approvals, boolean ownApproval, long number) {
 
-        /** Most approvals that a namespace may ask for. */
         public static final int MAX_APPROVALS = 5;
 
-        /** What holds in a namespace that sets no rules. */
+        /** The rules of a namespace that sets none. */
         public static final ReviewRules DEFAULT = new ReviewRules(false, 1, false, 0);
 
-        /** Refuses another number of approvals with {@link InvalidArgumentException}. */
+        /** Rejects a number of approvals out of range with {@link InvalidArgumentException}. */
         public ReviewRules {
             if (approvals < 1 || approvals > MAX_APPROVALS) {
                 throw new InvalidArgumentException("approvals", approvals, "1 to " + MAX_APPROVALS);

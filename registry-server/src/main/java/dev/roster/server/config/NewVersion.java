@@ -6,7 +6,7 @@ import dev.roster.server.store.KeyValue;
 import java.util.Optional;
 
 /**
- * A version that a change of the store has made, be it for everybody or the begin of a gray release. Its content is not read.
+ * A version created by a store change, including one staged by a gray release. Its content is not read.
  *
  * @param item of which item
  * @param entry which version
@@ -14,12 +14,12 @@ import java.util.Optional;
 public record NewVersion(ItemKey item, ReleaseEntry entry) {
     private static final KeyRange ALL = ConfigKeys.versions();
 
-    /** Returns what to follow to learn of all of them. */
+    /** Returns the range to watch for all new versions. */
     public static KeyRange range() {
         return ALL;
     }
 
-    /** Returns the version that a change has made; empty for other keys, and for a version that is dropped or encrypted anew. */
+    /** Returns the version that an event created; empty for other keys and for pruned or re-encrypted versions. */
     public static Optional<NewVersion> decode(KeyEvent event) {
         KeyValue current = event.current();
         return current == null || event.previous() != null || !ALL.contains(event.key())

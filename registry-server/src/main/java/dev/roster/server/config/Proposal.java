@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** The transaction that carries out a plan, while it is put together. For one thread. */
+/** Builds the transaction for a plan. Not thread-safe. */
 final class Proposal {
     private final ChangePlan plan;
     private final List<ChangeDecision> decisions;
-    /** Changes of one namespace share a condition on its data key. */
+    /** A set, because changes in one namespace share the compare on its data key. */
     private final Set<Compare> compares;
     private final List<Operation> further = new ArrayList<>();
 

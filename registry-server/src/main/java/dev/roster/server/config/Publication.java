@@ -11,19 +11,18 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document that is to be published. It is good: one that its format does not allow, or that keeps applications from starting,
- * cannot be made.
+ * A validated document to publish. The constructor rejects syntax errors and content that would prevent applications
+ * from starting.
  *
  * @param format how it is written
  * @param content the whole document, to {@value #MAX_CONTENT_BYTES} bytes of UTF-8
- * @param comment why it is published, to {@value #MAX_COMMENT_CHARACTERS} characters, null if not said
+ * @param comment optional, at most {@value #MAX_COMMENT_CHARACTERS} characters
  */
 public record Publication(DocumentFormat format, String content, @Nullable String comment) {
 
     /** Largest document, in bytes of UTF-8: larger ones are data, not configuration. Half of what the store takes. */
     public static final int MAX_CONTENT_BYTES = 1024 * 1024;
 
-    /** Longest comment. */
     public static final int MAX_COMMENT_CHARACTERS = 500;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -36,7 +35,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
      */
     public Publication {
         checkComment(comment);
-        // Every character takes at least one byte: this bounds what is looked at any closer.
+        // A character takes at least one byte, so this cheap check bounds the work below.
         if (content.length() > MAX_CONTENT_BYTES) {
             throw tooLarge(content.length() + " characters");
         }
@@ -55,7 +54,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     }
 
     /**
-     * Refuses the document where the schema of an item, or what its application says of its properties, does not allow it.
+     * Rejects the document if it violates the item's schema or its application's property metadata.
      *
      * @throws InvalidDocumentException if it is not allowed; without the line if the document has secrets
      */
@@ -66,7 +65,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     }
 
     /**
-     * Refuses a document with which no Spring Boot application starts.
+     * Rejects a document that would prevent any Spring Boot application from starting.
      *
      * @throws InvalidDocumentException if it is one; without the line if the document has secrets
      */
@@ -82,19 +81,19 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
                 : content.lines().skip(flaw.line() - 1L).findFirst().orElse(""));
     }
 
-    /** Editors put a mark in front that is no part of the text; in a properties document it would be part of the first name. */
+    /** Strips a byte order mark, which in a properties document would become part of the first key. */
     private static String withoutMark(String content) {
         return content.startsWith(BYTE_ORDER_MARK) ? content.substring(1) : content;
     }
 
-    /** What a parser says may have words of the document, and so of a secret. */
+    /** Parser messages may quote the document, and thus a secret. */
     private static DocumentError withoutContent(DocumentError flaw) {
         return new DocumentError(flaw.line(), flaw.column(),
                 "found what the format does not allow; what it is is not told, since the document has secrets",
                 flaw.expected());
     }
 
-    /** Refuses a comment that is too long or cannot be stored. */
+    /** Rejects a comment that is too long or cannot be encoded in UTF-8. */
     public static void checkComment(@Nullable String comment) {
         if (comment != null && (comment.length() > MAX_COMMENT_CHARACTERS || !isUnicode(comment))) {
             throw new InvalidArgumentException("comment", comment,

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param version 1 for the first; each change of the item, deletions included, makes the next one; never used twice
  * @param action what made it
  * @param format how the content is written; for a deletion, how the last one was
- * @param contentHash SHA-256 of the content in UTF-8, in lower-case hexadecimal; of nothing for a deletion; if there are
- *     secrets, of the content as it was first stored, with random bits of their encryption, so that nobody can guess by it
- * @param restoredVersion the version that a rollback or the end of a gray release published again, null for other actions
- * @param comment why it was made, null if not said
+ * @param contentHash SHA-256 of the UTF-8 content (empty for a deletion) in lower-case hexadecimal; with secrets, of
+ *     the content as first stored, whose randomized encryption prevents guessing them from the hash
+ * @param restoredVersion the version that a rollback or the end of a gray release published again, null for other
+ *     actions
+ * @param comment null if none
  * @param publishedAt when, by the clock of the member that took the request
- * @param publishedBy name of the user who did
+ * @param publishedBy the author's user name
  * @param revision store revision of the change
  */
 public record ReleaseEntry(long version, Action action, DocumentFormat format, String contentHash,
@@ -25,7 +26,7 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
     /** Revision of a version that is not in the store yet. */
     static final long NOT_YET = 0;
 
-    /** What made a version. The names are part of stored records: add, never rename. */
+    /** The action that created a version. The names are persisted: add, never rename. */
     public enum Action {
         /** A document was published. */
         PUBLISHED,
@@ -33,9 +34,9 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
         ROLLED_BACK,
         /** The item was deleted; the version has no content. */
         DELETED,
-        /** A gray release began with it: it has never been current. */
+        /** Staged by a gray release; never was the current version. */
         STAGED,
-        /** A gray release ended well: the document of a staged version was published for everybody. */
+        /** A gray release was completed: the staged document was published for all clients. */
         PROMOTED
     }
 

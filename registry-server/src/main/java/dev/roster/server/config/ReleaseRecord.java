@@ -8,7 +8,7 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import org.jspecify.annotations.Nullable;
 
-/** The values of configuration's keys. Version 1; a golden test guards the bytes. */
+/** Encodes and decodes stored versions. Format version 1; a golden test guards the bytes. */
 final class ReleaseRecord {
     private static final int VERSION = 1;
 
@@ -38,7 +38,7 @@ final class ReleaseRecord {
         return new Release(item, entry, content);
     }
 
-    /** A version is of the revision that made it, also when its secrets were encrypted anew later. */
+    /** A version keeps the revision that created it, even after its secrets are re-encrypted. */
     private static long revision(KeyValue stored) {
         return (ConfigKeys.versions().contains(stored.key()) ? stored.created() : stored.modified()).value();
     }

@@ -8,7 +8,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.Optional;
 
-/** The versions of all items, for those who rotate keys. */
+/** Exposes the versions of all items to key rotation. */
 public final class SealedVersions implements SealedRecords {
     @Override
     public KeyRange range(NamespaceName namespace) {

@@ -2,10 +2,10 @@ package dev.roster.server.config;
 
 /** How secrets are shown. */
 public enum SecretForm {
-    /** Each one as the same mask. */
+    /** Replaced by a fixed mask. */
     MASKED,
-    /** As they are stored, encrypted: may be given back in place of the secret. */
+    /** Encrypted, as stored; can be submitted again in place of the secret. */
     CIPHER,
-    /** As their author wrote them. */
+    /** In plaintext. */
     PLAIN
 }

@@ -9,33 +9,34 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Takes changes of a namespace that {@linkplain GitMark follows Git} to its repository before they are stored. */
+/** Pushes changes of a {@linkplain GitMark Git-backed} namespace to its repository before they are stored. */
 @FunctionalInterface
 public interface Upstream {
-    /** Reaches no repository, and so refuses every change. */
+    /** Has no repository and rejects every change. */
     Upstream NONE = (_, versions, _, _) -> {
         throw new FollowsGitException(versions.getFirst().item().namespace(), "change the files there");
     };
 
     /**
-     * Makes one commit of changes that have passed all checks, pushes it, and has them stored.
+     * Creates one Git commit from validated changes, pushes it, and then stores them.
      *
-     * @param view what they were decided from
+     * @param view the view that the changes were computed from
      * @param versions the next version of each item, all of one namespace
-     * @param compares what must still hold
-     * @param storing commits the changes together with what is kept of the push
-     * @return what {@code storing} returned; one that has not succeeded if the view was outdated, and then nothing was pushed
+     * @param compares preconditions that must still hold
+     * @param storing commits the changes to the store together with the record of the push
+     * @return the result of {@code storing}, or a failed result if the view was stale and nothing was pushed
      * @throws ConfigException if nothing was pushed
-     * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if the commit may be in the repository, from where it is then published
+     * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if the commit may be in the repository,
+     *     from where it is then published
      */
     TxnResult push(ReadView view, List<Release> versions, List<Compare> compares, Function<Pushed, TxnResult> storing);
 
     /**
-     * A commit that the repository has taken.
+     * A successfully pushed commit.
      *
      * @param comment adds the commit to the comment of a version, which may be empty
-     * @param compares what must hold beside the items being as they were
-     * @param operations what to do beside the changes
+     * @param compares preconditions in addition to the items being unchanged
+     * @param operations extra operations of the transaction
      */
     record Pushed(UnaryOperator<String> comment, List<Compare> compares, List<Operation> operations) {}
 }

@@ -1,32 +1,32 @@
 /**
- * Configuration: documents by name, each with its releases.
+ * Configuration items: named documents, each with a version history.
  *
- * <p>Offers {@link dev.roster.server.config.ConfigReleases} and {@link dev.roster.server.config.NamespaceRules} to edges, and {@link dev.roster.server.config.ConfigView} and
- * {@link dev.roster.server.config.ConfigChanges} to those that read several features at one revision. Knows no HTTP, no
- * services, and nothing of what a document means beyond what {@code config.format} checks.
+ * <p>The API layers use {@link dev.roster.server.config.ConfigReleases} and
+ * {@link dev.roster.server.config.NamespaceRules}; code that reads several features at one revision uses
+ * {@link dev.roster.server.config.ConfigView} and {@link dev.roster.server.config.ConfigChanges}. Independent of HTTP
+ * and services, and interprets documents no further than {@code config.format} validates them.
  *
- * <p>Keys, of which one transaction writes all that a change needs:
+ * <p>Store keys (a change writes all of its keys in one transaction):
  * <ul>
  * <li>{@code config/head/<namespace>/<item>}: the current version without its content, while the item exists
- * <li>{@code config/deleted/<namespace>/<item>}: the same of the deletion, while the item does not exist any more: the next
- * publication goes on counting from there
- * <li>{@code config/version/<namespace>/<item>/<number, 16 hexadecimal digits>}: one version with its content, written once
- * and never changed, save that its secrets are encrypted anew by newer keys
- * <li>{@code config/staged/<namespace>/<item>}: the version without its content that a gray release began with last, so that
- * its number is not used again
+ * <li>{@code config/deleted/<namespace>/<item>}: the deletion's entry, while the item is deleted; the next publication
+ * continues its numbering
+ * <li>{@code config/version/<namespace>/<item>/<number, 16 hexadecimal digits>}: one version with its content;
+ * immutable, except that key rotation re-encrypts its secrets
+ * <li>{@code config/staged/<namespace>/<item>}: the last version staged by a gray release, without content, so that its
+ * number is not reused
  * <li>{@code config/gray/<namespace>/<item>}: see {@link dev.roster.server.config.GrayMark}
- * <li>{@code config/details/<namespace>/<item>}: what people say of an item; stays when it is deleted
- * <li>{@code config/history/<namespace>}: how much history is kept, once that was set
- * <li>{@code config/unreviewed/<namespace>/<item>/<number>}: that a version was published without the review that it needed, until
- * somebody has looked at it; then {@code config/reviewed/…}, as long as the version is kept
- * <li>{@code config/rules/<namespace>}: what the namespace asks of those who publish in it, once that was set
+ * <li>{@code config/details/<namespace>/<item>}: labels, owner and description; survives the item's deletion
+ * <li>{@code config/history/<namespace>}: the history retention policy, if set
+ * <li>{@code config/unreviewed/<namespace>/<item>/<number>}: marks an emergency publication until it is reviewed; then
+ * {@code config/reviewed/…}, as long as the version is kept
+ * <li>{@code config/rules/<namespace>}: the review rules, if set
  * </ul>
- * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1: number, action, format, hash of the content,
- * version restored by a rollback, comment, time, author; and in {@code version} keys the content.
+ * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1: number, action, format, hash of the
+ * content, version restored by a rollback, comment, time, author; and in {@code version} keys the content.
  *
- * <p>Limits: names as {@link dev.roster.server.config.ItemName} says, documents and comments as
- * {@link dev.roster.server.config.Publication} says, as many versions of an item as
- * {@link dev.roster.server.config.HistoryPolicies.HistoryPolicy} says.
+ * <p>Limits: see {@link dev.roster.server.config.ItemName} for names, {@link dev.roster.server.config.Publication} for
+ * documents and comments, and {@link dev.roster.server.config.HistoryPolicies.HistoryPolicy} for versions per item.
  */
 @NullMarked
 package dev.roster.server.config;

@@ -19,13 +19,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access keys of applications. They are the secrets of an item that is named after the application, in a namespace of their own.
- * So they are encrypted, reviewed, audited and backed up like any other. Key and token are one secret: an editor who cannot read it
- * cannot put another key in front of that token. May be used by any thread.
+ * Apollo access keys. They are the secrets of an item named after the application, in a dedicated namespace, so they
+ * are encrypted, reviewed, audited and backed up like any other. Key and token form one secret, so an editor who cannot
+ * read it cannot pair the token with another key. Thread-safe.
  */
 public final class AccessKeys {
 
-    /** These two bound the work for a caller who is not known yet. */
+    /** These two limits bound the work done for an unauthenticated caller. */
     private static final int MAX_KEYS = 5;
     private static final int MAX_ITEM_CHARACTERS = 8192;
 
@@ -36,7 +36,7 @@ public final class AccessKeys {
     /**
      * One key.
      *
-     * @param token gives its rights; null for those of a client without credentials
+     * @param token determines the key's permissions; null for those of an anonymous client
      */
     public record AccessKey(String secret, @Nullable Credentials token) {
 
@@ -51,7 +51,6 @@ public final class AccessKeys {
         }
     }
 
-    /** Makes it. */
     public AccessKeys(Store store, SecretVault vault, NamespaceName namespace) {
         this.store = store;
         this.vault = vault;
@@ -59,8 +58,8 @@ public final class AccessKeys {
     }
 
     /**
-     * Returns the key that a caller has; empty if this member's replica asks for none. Only for a key that fits there does it wait for
-     * the leader, to see that the key still holds.
+     * Returns the caller's key; empty if the local replica requires none. Only a key that matches locally costs a
+     * linearizable read, to confirm that it is still valid.
      *
      * @param choice picks among the usable keys of the application, which may be none, or throws
      */

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who asks.
+ * The Apollo client of a request.
  *
  * @param dataCenter empty if it names none
  * @param signed whether it has proved that it has an access key of its application
  */
 public record ApolloClient(Caller caller, String app, String cluster, String dataCenter, boolean signed) {
 
-    /** Returns where a namespace is looked for, in order. */
+    /** Returns the names under which a namespace is looked up, in order. */
     List<ApolloName> names(String namespace, boolean isPublic) {
         return Stream
                 .of(cluster.equals(ApolloName.DEFAULT_CLUSTER) ? "" : cluster, dataCenter, ApolloName.DEFAULT_CLUSTER)

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads what Apollo calls namespaces. May be used by any thread that may wait: each read sees every acknowledged change. */
+/** Reads Apollo namespaces. Thread-safe. Reads are linearizable and may block. */
 public final class ApolloConfigs {
 
     /** The only key of a namespace that is a file. */
@@ -49,14 +49,14 @@ public final class ApolloConfigs {
     private final NamespaceName home;
 
     /**
-     * A namespace as one client is to have it, with its secrets still encrypted.
+     * An Apollo namespace resolved for one client, with its secrets still encrypted.
      *
      * @param cluster where the last of the releases was found
      * @param releases the public one, the application's own, or both in this order
      */
     public record Config(String cluster, String namespace, List<Release> releases) {
 
-        /** Returns what changes with the content, and is the same on all members. */
+        /** Returns a key that changes with the content and is the same on all members. */
         public String releaseKey() {
             return releases.stream().map(release -> release.entry().version() + "-"
                     + UUID.nameUUIDFromBytes(release.content().getBytes(UTF_8))).collect(Collectors.joining("+"));
@@ -69,7 +69,7 @@ public final class ApolloConfigs {
 
     private record Match(ApolloName name, ItemKey item) {}
 
-    /** Makes it for the items of one of Roster's namespaces. */
+    /** Serves the items of one Roster namespace. */
     public ApolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, NamespaceName home) {
         this.store = store;
         this.secrets = secrets;
@@ -77,11 +77,11 @@ public final class ApolloConfigs {
         this.home = home;
     }
 
-    /** Returns a namespace. A client that may not read all of it, secrets included, is refused: it would run with wrong values. */
+    /** Returns a namespace. Denies a client that may not read all its items and secrets: it would get wrong values. */
     public Optional<Config> find(ApolloClient client, String namespace, GrayClient gray) {
         ReadView view = admit(client);
         if (candidates(client, namespace).isEmpty()) {
-            // Refused before anything is looked up, so that the answer does not tell what exists.
+            // Deny before any lookup, so that the response does not reveal what exists.
             items(client, namespace).forEach(item -> client.caller().require(Role.READER, item.place()));
         }
         List<Match> matches = Stream.of(client.names(namespace, true), client.names(namespace, false))
@@ -108,12 +108,12 @@ public final class ApolloConfigs {
         return values;
     }
 
-    /** Returns the items that may come to matter for a namespace, as far as the client may read them. */
+    /** Returns the items that a namespace could resolve to and that the client may read. */
     public List<ItemKey> candidates(ApolloClient client, String namespace) {
         return items(client, namespace).filter(item -> client.caller().may(Role.READER, item.place())).toList();
     }
 
-    /** Returns for each namespace the last revision at which one of its {@link #candidates} changed for anybody, or -1. */
+    /** Returns per namespace the last revision at which any of its {@link #candidates} changed, or -1. */
     public Map<String, Long> lastChanges(ApolloClient client, Set<String> namespaces) {
         GrayView view = new GrayView(admit(client), GrayClient.UNKNOWN);
         return namespaces.stream()
@@ -161,7 +161,7 @@ public final class ApolloConfigs {
                 .mapToObj(end -> item.substring(0, end));
     }
 
-    /** For callers whom Roster knows, their grants decide. */
+    /** Only anonymous callers need an access key; for authenticated ones their grants decide. */
     private void requireKey(ReadView view, ApolloClient client, String app) {
         boolean shown = client.signed() && app.equals(client.app());
         if (client.caller().means() == Caller.Means.NONE && !shown && keys.areNeeded(view, app)) {
@@ -171,7 +171,7 @@ public final class ApolloConfigs {
         }
     }
 
-    /** Further documents of YAML are for profiles, of which these clients say nothing. */
+    /** Uses only the first YAML document: the others are for profiles, which Apollo clients do not send. */
     private static Stream<DocumentProperty> properties(Release release) {
         DocumentFormat format = release.entry().format();
         DocumentProperties all = DocumentProperties.read(format, release.content());

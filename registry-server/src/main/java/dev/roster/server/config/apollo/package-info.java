@@ -1,4 +1,4 @@
-/** Items as Apollo's clients name them, and their access keys. It stores nothing of its own and knows no transport. */
+/** Maps Apollo's names and access keys to items. Has no storage of its own and no transport code. */
 @NullMarked
 package dev.roster.server.config.apollo;
 

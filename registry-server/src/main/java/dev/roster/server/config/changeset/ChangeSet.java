@@ -13,21 +13,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of items that belong together, from the first draft to their publication.
+ * A group of item changes, from the first draft to publication.
  *
  * @param key which change set
- * @param number 1 when it is made, one more for each change of it
- * @param about what its author says of it
- * @param status how far it is
+ * @param number starts at 1, incremented on each update
+ * @param about title and description
+ * @param status its lifecycle state
  * @param author who made it
  * @param createdAt when it was made
  * @param updatedBy who changed it last
  * @param updatedAt when that was
  * @param drafts what is to be published, ordered by item, without documents
- * @param verdicts what reviewers say of it as it is, the latest of each, in the order of time
- * @param schedule when it is published by itself, null unless its status is {@code SCHEDULED} or {@code IN_REVIEW}; in review it
- *     is not due yet, whatever the time
- * @param failure why it could not be published when it was due, null if that did not happen since it was changed
+ * @param verdicts each reviewer's latest verdict on the current drafts, in chronological order
+ * @param schedule the scheduled publication, null unless the status is {@code SCHEDULED} or {@code IN_REVIEW}; never
+ *     due while in review
+ * @param failure why the scheduled publication failed, null if it has not failed since the last update
  * @param published what was published of it
  */
 public record ChangeSet(ChangeSetKey key, long number, About about, Status status, String author, Instant createdAt,
@@ -40,49 +40,48 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
         published = List.copyOf(published);
     }
 
-    /** How far a change set is. The names are part of stored records: add, never rename. */
+    /** The lifecycle state of a change set. The names are persisted: add, never rename. */
     public enum Status {
         /** Drafts are being written. */
         OPEN,
         /** Waits for reviewers; its drafts cannot be changed. */
         IN_REVIEW,
-        /** Enough reviewers agree. */
+        /** Has enough approvals. */
         APPROVED,
-        /** A reviewer does not agree. */
+        /** Rejected by a reviewer. */
         REJECTED,
-        /** Is published by itself at a time. */
+        /** Will be published automatically at the scheduled time. */
         SCHEDULED,
         /** All of it is published. */
         PUBLISHED,
         /** Is not going to be published. */
         ABANDONED;
 
-        /** Tells whether nothing can follow. */
         public boolean isFinal() {
             return this == PUBLISHED || this == ABANDONED;
         }
     }
 
     /**
-     * What a reviewer says.
+     * A reviewer's approval or rejection.
      *
      * @param reviewer name of the user
      * @param approved whether they agree
-     * @param comment why, null if not said
+     * @param comment null if none
      * @param at when
      */
     public record Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {}
 
     /**
-     * When a change set is published by itself.
+     * A scheduled publication.
      *
      * @param at the time, in whole seconds
-     * @param by name of the user who said so, in whose name it is published
+     * @param by the user who scheduled it and on whose behalf it is published
      */
     public record Schedule(Instant at, String by) {}
 
     /**
-     * What came of a draft.
+     * The result of publishing a draft.
      *
      * @param item name of the item
      * @param version the version that was made
@@ -100,7 +99,7 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 .distinct().toList();
     }
 
-    /** Returns the names of all who had a part in what is to be published. */
+    /** Returns the author and the users who saved the drafts. */
     Set<String> writers() {
         Set<String> writers = new HashSet<>();
         writers.add(author);
@@ -108,13 +107,13 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
         return writers;
     }
 
-    /** Counts who approves of it, leaving out those who wrote it unless that is allowed. */
+    /** Counts approvals, excluding those of its writers unless self-approval is allowed. */
     long approvals(boolean ownApproval) {
         Set<String> writers = ownApproval ? Set.of() : writers();
         return verdicts.stream().filter(verdict -> verdict.approved() && !writers.contains(verdict.reviewer())).count();
     }
 
-    /** Returns a copy with another status and no schedule, changed by somebody. */
+    /** Returns an updated copy with another status and no schedule. */
     ChangeSet with(Status next, String by, Instant now) {
         return new ChangeSet(key, number + 1, about, next, author, createdAt, by, now, drafts, verdicts, null, null,
                 published);
@@ -147,20 +146,18 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     }
 
     /**
-     * What the author of a change set says of it.
+     * The title and description of a change set.
      *
      * @param title 1 to {@value #MAX_TITLE} characters
      * @param description to {@value #MAX_DESCRIPTION} characters, null if there is none
      */
     public record About(String title, @Nullable String description) {
 
-        /** Longest title, in characters. */
         public static final int MAX_TITLE = 200;
 
-        /** Longest description, in characters. */
         public static final int MAX_DESCRIPTION = 4000;
 
-        /** Refuses texts that are too long with {@link InvalidArgumentException}. */
+        /** Rejects a blank title and overlong texts with {@link InvalidArgumentException}. */
         public About {
             if (title.isBlank() || title.length() > MAX_TITLE || !isUnicode(title)) {
                 throw new InvalidArgumentException("title", title, "1 to " + MAX_TITLE + " characters");
@@ -177,22 +174,22 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     }
 
     /**
-     * What is to become of an item, without the document.
+     * A drafted change to an item, without the document.
      *
      * @param item name of the item
      * @param action what is to be done
      * @param baseVersion the version that the author has seen, 0 if there was none; of {@code UNDELETE} the deletion
      * @param format how the document is written, null unless one is published
      * @param toVersion the version that is wanted, null unless this is a rollback
-     * @param comment why, null if not said
-     * @param weight what it takes of {@link dev.roster.server.config.ChangePlan#MAX_CONTENT_BYTES}, in bytes
+     * @param comment null if none
+     * @param weight bytes that count against {@link dev.roster.server.config.ChangePlan#MAX_CONTENT_BYTES}
      * @param savedBy who saved it last
      * @param savedAt when that was
      */
     public record DraftEntry(ItemName item, Action action, long baseVersion, @Nullable DocumentFormat format,
             @Nullable Long toVersion, @Nullable String comment, int weight, String savedBy, Instant savedAt) {
 
-        /** What is to be done. The names are part of stored records: add, never rename. */
+        /** The drafted action. The names are persisted: add, never rename. */
         public enum Action {
             PUBLISH, ROLL_BACK, DELETE, UNDELETE
         }

@@ -2,7 +2,7 @@ package dev.roster.server.config.changeset;
 
 import dev.roster.server.config.ItemName;
 
-/** Why something was not done with a change set. Nothing was changed. */
+/** An operation on a change set failed. Nothing was changed. */
 public abstract sealed class ChangeSetException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,11 @@ public abstract sealed class ChangeSetException extends RuntimeException {
         this.key = key;
     }
 
-    /** Returns the change set. */
     public ChangeSetKey key() {
         return key;
     }
 
-    /** The change set is not as whoever changes it has seen it. */
+    /** The change set was modified since the caller read it. */
     public static final class ChangeSetMismatchException extends ChangeSetException {
         private static final long serialVersionUID = 1L;
 
@@ -51,11 +50,6 @@ public abstract sealed class ChangeSetException extends RuntimeException {
         private final ChangeSet.Status status;
         private final String needed;
 
-        /**
-         * Makes the exception.
-         *
-         * @param needed in which state it could be done, for a person
-         */
         ChangeSetStateException(ChangeSetKey key, ChangeSet.Status status, String needed) {
             super(key, "change set " + key + " is " + status + ", needed is " + needed);
             this.status = status;
@@ -67,7 +61,7 @@ public abstract sealed class ChangeSetException extends RuntimeException {
             return status;
         }
 
-        /** Returns in which state it could be done, for a person. */
+        /** Returns a human-readable description of the required state. */
         public String needed() {
             return needed;
         }
@@ -84,13 +78,12 @@ public abstract sealed class ChangeSetException extends RuntimeException {
             this.item = item;
         }
 
-        /** Returns the item. */
         public ItemName item() {
             return item;
         }
     }
 
-    /** The namespace asks for more approvals than the change set has. */
+    /** The change set has fewer approvals than the namespace requires. */
     public static final class NotApprovedException extends ChangeSetException {
         private static final long serialVersionUID = 1L;
 
@@ -103,18 +96,16 @@ public abstract sealed class ChangeSetException extends RuntimeException {
             this.needed = needed;
         }
 
-        /** Returns how many approvals it has. */
         public long approvals() {
             return approvals;
         }
 
-        /** Returns how many it needs. */
         public int needed() {
             return needed;
         }
     }
 
-    /** Who wrote a change set may not approve it, unless its namespace allows that. */
+    /** A change set's writers may not approve it, unless the namespace allows self-approval. */
     public static final class OwnApprovalException extends ChangeSetException {
         private static final long serialVersionUID = 1L;
 
@@ -123,7 +114,7 @@ public abstract sealed class ChangeSetException extends RuntimeException {
         }
     }
 
-    /** The namespace has as many open change sets as it may have. */
+    /** The namespace has reached its limit of open change sets. */
     public static final class TooManyChangeSetsException extends ChangeSetException {
         private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import dev.roster.server.store.KeyRange;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/** The keys of change sets, see the package's description. */
+/** The store keys of change sets; see the package documentation. */
 final class ChangeSetKeys {
     private static final String SET = "config/changeset/";
     private static final String OPEN = "config/changeset-open/";
@@ -69,12 +69,7 @@ final class ChangeSetKeys {
         return KeyRange.prefix(DRAFT + namespace + '/');
     }
 
-    /**
-     * What names a draft.
-     *
-     * @param set its change set
-     * @param item its item
-     */
+    /** Identifies a draft. */
     record DraftKey(ChangeSetKey set, ItemName item) {}
 
     static DraftKey readDraft(Key key) {

@@ -45,11 +45,11 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes change sets: all their drafts or some, now or when they are due, by one transaction with the change set itself.
- * May be used by any thread; every method waits for the store.
+ * Publishes all or some drafts of a change set, immediately or when due, in one transaction with the change set's own
+ * update. Thread-safe; every method blocks on the store.
  *
- * <p>Where the namespace asks for review the change set needs as many approvals as it asks for, of others than those who
- * wrote it; what is asked for when it is published is what counts.
+ * <p>If the namespace requires review, the change set needs the required number of approvals. The rules in force at the
+ * time of publication apply.
  */
 public final class ChangeSetPublisher {
 
@@ -60,7 +60,7 @@ public final class ChangeSetPublisher {
 
     private static final Set<Status> PUBLISHABLE = Set.of(Status.OPEN, Status.APPROVED);
 
-    /** In an emergency nobody waits for reviewers either; what one of them has rejected has to be opened again. */
+    /** An emergency also bypasses a pending review; a rejected change set must be reopened first. */
     private static final Set<Status> URGENT = Set.of(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
 
     private final Store store;
@@ -68,9 +68,9 @@ public final class ChangeSetPublisher {
     private final InstantSource clock;
 
     /**
-     * Makes the publisher.
+     * Creates the publisher.
      *
-     * @param clock tells when something was done, and what is due
+     * @param clock timestamps updates and determines what is due
      */
     public ChangeSetPublisher(Store store, ConfigReleases releases, InstantSource clock) {
         this.store = store;
@@ -78,7 +78,7 @@ public final class ChangeSetPublisher {
         this.clock = clock;
     }
 
-    /** Publishes a change set that is open or approved, as {@link #publish(Caller, ChangeSetKey, long, Set, String)} does. */
+    /** Like {@link #publish(Caller, ChangeSetKey, long, Set, String)}, without an emergency. */
     public ChangeSet publish(Caller caller, ChangeSetKey key, long expectedNumber, Set<ItemName> items) {
         return publish(caller, key, expectedNumber, items, null);
     }
@@ -89,9 +89,9 @@ public final class ChangeSetPublisher {
      * @param expectedNumber the number of the change set that the caller has seen
      * @param items which drafts to publish; empty for all of them
      * @param reason why it cannot wait for review, null if it can; see {@link Emergency#of}
-     * @return the change set; it stays as it was but for what was published, unless all was
+     * @return the updated change set; its status changes only if all drafts were published
      * @throws ChangeSetException if it is not as expected, in another state, not approved or without such a draft
-     * @throws ConfigException why a draft was refused
+     * @throws ConfigException if a draft is rejected
      */
     public ChangeSet publish(Caller caller, ChangeSetKey key, long expectedNumber, Set<ItemName> items,
             @Nullable String reason) {
@@ -110,15 +110,15 @@ public final class ChangeSetPublisher {
     }
 
     /**
-     * Makes the document of a change set that is open or approved the next version of an item without making that the current
-     * one: a gray release begins with it. The change set is published by that, whatever becomes of the gray release.
+     * Starts a gray release from an open or approved change set: stages its document as the item's next version. The
+     * change set then counts as published, whatever the outcome of the gray release.
      *
-     * @param expectedVersion the version of the item believed to be current, null if nothing is
+     * @param expectedVersion the item's expected current version, null if not given
      * @param item the item whose document must be the only draft
-     * @param further what to do beside, given a view and the staged version
+     * @param further returns extra operations, given a view and the staged version
      * @return the staged version
      * @throws ChangeSetException if it is in another state, not approved, or has other drafts
-     * @throws ConfigException why the draft was refused
+     * @throws ConfigException if the draft is rejected
      */
     public ReleaseEntry stage(Caller caller, ChangeSetKey key, @Nullable Long expectedVersion, ItemName item,
             BiFunction<ReadView, ReleaseEntry, List<Operation>> further) {
@@ -149,8 +149,8 @@ public final class ChangeSetPublisher {
     }
 
     /**
-     * Sees to it that a change set which is open or approved is published at a time, in the name of the caller. One in review stays
-     * there, and keeps the time until it is approved.
+     * Schedules an open or approved change set for publication on behalf of the caller. One in review stays in review,
+     * and the schedule takes effect on approval.
      *
      * @param at in the future, at most {@link #MAX_AHEAD}; rounded up to whole seconds
      * @throws ChangeSetException if it is not as expected, in another state or not approved
@@ -169,7 +169,7 @@ public final class ChangeSetPublisher {
         });
     }
 
-    /** Returns a schedule in the name of the caller, if the time and the caller are fit for one. */
+    /** Validates the time and the caller, and returns a schedule on the caller's behalf. */
     static Schedule checkedSchedule(Caller caller, Instant at, Instant now) {
         if (!at.isAfter(now) || at.isAfter(now.plus(MAX_AHEAD))) {
             throw new InvalidArgumentException("publishAt", at,
@@ -180,23 +180,23 @@ public final class ChangeSetPublisher {
         return new Schedule(second.equals(at) ? second : second.plusSeconds(1), caller.name());
     }
 
-    /** Returns change sets that are due as far as this member's replica shows, the first first. */
+    /** Returns the change sets that are due according to the local replica, earliest first. */
     List<ChangeSetKey> due(int limit) {
         return store.view().read(ChangeSetKeys.dueUntil(clock.instant()), limit).keys().stream().map(KeyValue::key)
                 .map(ChangeSetKeys::readDue).toList();
     }
 
-    /** Returns in whose name a change set is published when it is due, as far as this member's replica shows. */
+    /** Returns the user who scheduled a change set, according to the local replica. */
     Optional<String> scheduledBy(ChangeSetKey key) {
         return store.view().find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read).map(ChangeSet::schedule)
                 .map(Schedule::by);
     }
 
     /**
-     * Publishes a change set that is due, or notes why that cannot be done.
+     * Publishes a change set that is due, or records why that failed.
      *
-     * @param author who has said so, with the rights that they have now
-     * @return what came of it; empty if it is not due any more
+     * @param author the user who scheduled it, with their current permissions
+     * @return the updated change set; empty if it is no longer due
      */
     Optional<ChangeSet> publishDue(Caller author, ChangeSetKey key) {
         ChangeSet seen = store.view().find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read).orElse(null);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the keys of change sets. Version 1; a golden test guards the bytes. */
+/** Encodes and decodes stored change sets. Format version 1; a golden test guards the bytes. */
 final class ChangeSetRecord {
     private static final int VERSION = 1;
 

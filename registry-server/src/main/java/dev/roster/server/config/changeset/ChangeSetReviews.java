@@ -19,31 +19,31 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes change sets through review. May be used by any thread; every method waits for the store, demands the role editor and
- * the number of the change set that the caller has seen, and refuses one that is not in the state that it needs with
- * {@link ChangeSetStateException}.
+ * The review workflow of change sets. Thread-safe. Every method blocks on the store, requires the editor role and the
+ * expected number of the change set, and throws {@link ChangeSetStateException} if the change set is in the wrong
+ * state.
  */
 public final class ChangeSetReviews {
     private final Store store;
     private final InstantSource clock;
 
     /**
-     * Makes the reviews.
+     * Creates the workflow.
      *
-     * @param clock tells when something was done, and whether the time to publish has passed during a review
+     * @param clock timestamps updates and detects a publication time that passed during review
      */
     public ChangeSetReviews(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
     }
 
-    /** Asks for review of an open change set with a draft at least. */
+    /** Requests review of an open change set that has at least one draft. */
     public ChangeSet request(Caller caller, ChangeSetKey key, long expectedNumber) {
         return request(caller, key, expectedNumber, null);
     }
 
     /**
-     * Does the same, and says when it is to be published once it is approved, in the name of the caller.
+     * Requests review and schedules publication after approval, on behalf of the caller.
      *
      * @param publishAt as for {@link ChangeSetPublisher#schedule}; null to leave that open
      */
@@ -60,10 +60,10 @@ public final class ChangeSetReviews {
     }
 
     /**
-     * Approves of a change set in review. With as many approvals as the namespace asks for it is approved, or scheduled if it has a
-     * time that is still to come.
+     * Approves a change set in review. Once it has the required approvals it becomes approved, or scheduled if its
+     * publication time is still in the future.
      *
-     * @param comment why, to {@value Publication#MAX_COMMENT_CHARACTERS} characters, null if not said
+     * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      * @throws OwnApprovalException if the caller wrote part of it and the namespace does not allow that
      */
     public ChangeSet approve(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable String comment) {
@@ -87,7 +87,7 @@ public final class ChangeSetReviews {
         });
     }
 
-    /** What was meant for the night must not go live in the morning because a reviewer was late. */
+    /** A missed schedule is dropped: a change planned for the night must not go live after a late approval. */
     private static ChangeSetUpdate approved(ChangeSet set, String by, Instant now) {
         ChangeSet.Schedule schedule = set.schedule();
         if (schedule == null) {
@@ -113,7 +113,7 @@ public final class ChangeSetReviews {
                         .withVerdicts(verdicts(set, new Verdict(caller.name(), false, comment, now))));
     }
 
-    /** Opens a change set again, for further drafts: what reviewers have said no longer counts. */
+    /** Reopens a change set for editing and discards its verdicts. */
     public ChangeSet reopen(Caller caller, ChangeSetKey key, long expectedNumber) {
         return move(caller, key, expectedNumber,
                 Set.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED, Status.SCHEDULED),
@@ -121,7 +121,7 @@ public final class ChangeSetReviews {
                 (set, now) -> set.with(Status.OPEN, caller.name(), now).withVerdicts(List.of()));
     }
 
-    /** Gives a change set up; its drafts are dropped. */
+    /** Abandons a change set and deletes its drafts. */
     public ChangeSet abandon(Caller caller, ChangeSetKey key, long expectedNumber) {
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             requireNotFinal(set);
@@ -134,13 +134,12 @@ public final class ChangeSetReviews {
         });
     }
 
-    /** Returns what ends the schedule of a change set, if it has one. */
+    /** Returns the operation that removes the change set's due key, if it has a schedule. */
     static List<Operation> unscheduled(ChangeSet set) {
         ChangeSet.Schedule schedule = set.schedule();
         return schedule == null ? List.of() : List.of(new DeleteKeys(ChangeSetKeys.due(schedule.at(), set.key())));
     }
 
-    /** Refuses a change set that is published or abandoned. */
     static void requireNotFinal(ChangeSet set) {
         if (set.status().isFinal()) {
             throw new ChangeSetStateException(set.key(), set.status(), "neither published nor abandoned");
@@ -166,7 +165,7 @@ public final class ChangeSetReviews {
         });
     }
 
-    /** Returns the verdicts with another one, in place of what the same reviewer said before. */
+    /** Returns the verdicts with the given one replacing any earlier one by the same reviewer. */
     private static List<Verdict> verdicts(ChangeSet set, Verdict verdict) {
         List<Verdict> verdicts = new ArrayList<>(set.verdicts());
         verdicts.removeIf(known -> known.reviewer().equals(verdict.reviewer()));

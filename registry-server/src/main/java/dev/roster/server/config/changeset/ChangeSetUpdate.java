@@ -25,14 +25,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A change of one change set, decided from what is there.
+ * An update of one change set, computed from its current state.
  *
  * @param next the change set as it is to be
- * @param compares what must hold beside the change set being as it was
- * @param further what to do beside writing it
+ * @param compares preconditions in addition to the change set being unchanged
+ * @param further extra operations of the transaction
  */
 record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> further) {
-    /** Decides what is to become of a change set. */
+    /** Computes the update of a change set. */
     @FunctionalInterface
     interface Decision {
         ChangeSetUpdate decide(ReadView view, ChangeSet set);
@@ -42,14 +42,14 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         return new ChangeSetUpdate(next, List.of(), List.of(further));
     }
 
-    /** Returns what makes a change set due at a time. */
+    /** Returns the update that schedules a change set. */
     static ChangeSetUpdate scheduled(ChangeSet set, ChangeSet.Schedule schedule, String by, Instant now) {
         return of(set.with(ChangeSet.Status.SCHEDULED, by, now).withSchedule(schedule),
                 new PutKey(ChangeSetKeys.due(schedule.at(), set.key()), ChangeSetRecord.writeNumber(set.key().id())));
     }
 
     /**
-     * Makes a change by one transaction.
+     * Commits an update in one transaction.
      *
      * @param expectedNumber the number that the caller has seen
      * @throws ChangeSetNotFoundException if there is no such change set
@@ -67,7 +67,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             compares.add(unchanged(view, key));
             List<Operation> operations = new ArrayList<>(update.further);
             operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(update.next)));
-            // Whatever makes this fail is seen by the next attempt: another number, or other rules of the namespace.
+            // The next attempt sees the cause of a failure: a new number, or changed namespace rules.
             if (Outcome.await(store.commit(new Txn(compares, operations, List.of()))).succeeded()) {
                 return Optional.of(update.next);
             }
@@ -76,7 +76,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
     }
 
     /**
-     * Makes a change for somebody, who must be an editor of every item in the change set: it is published as a whole.
+     * Commits an update for a caller, who must be an editor of every item because the set is published as a whole.
      *
      * @throws dev.roster.server.security.AccessException.ForbiddenException if they are not
      */
@@ -88,14 +88,14 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         });
     }
 
-    /** Refuses somebody who may not do something to every item in a change set, without naming those that they do not know. */
+    /** Requires a role on every item of a change set, without naming items that the caller may not see. */
     static void requireAll(Caller caller, Role needed, ChangeSet set) {
         if (!mayAll(caller, needed, set)) {
             caller.require(needed, AccessScope.every(Kind.ITEMS, set.key().namespace()));
         }
     }
 
-    /** Tells whether somebody may do something to every item in a change set. */
+    /** Returns whether the caller has a role on every item of a change set. */
     static boolean mayAll(Caller caller, Role needed, ChangeSet set) {
         return set.items().stream()
                 .allMatch(item -> caller.may(needed, new ItemKey(set.key().namespace(), item).place()));
@@ -115,7 +115,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         return ChangeSetRecord.read(find(view, key));
     }
 
-    /** Returns what holds as long as a change set is as a view shows it. */
+    /** Returns the compare that holds while the change set is unchanged. */
     static Compare unchanged(ReadView view, ChangeSetKey key) {
         return Compare.modifiedAt(ChangeSetKeys.set(key), find(view, key).modified());
     }

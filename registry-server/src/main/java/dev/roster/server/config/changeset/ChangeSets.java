@@ -43,36 +43,35 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes, reads and edits change sets. May be used by any thread; methods that change something wait for the store. Reads
- * show this member's replica.
+ * Creates, reads and edits change sets. Thread-safe. Writes block on the store; reads use the local replica.
  *
- * <p>Whoever changes a change set says which number of it they have seen; with another one they are refused with
- * {@link ChangeSetMismatchException}, and with {@link ChangeSetNotFoundException} if there is none.
+ * <p>Updates take the expected number of the change set. They throw {@link ChangeSetMismatchException} if it differs,
+ * and {@link ChangeSetNotFoundException} if there is no such change set.
  */
 public final class ChangeSets {
 
-    /** Most change sets of a namespace that are neither published nor abandoned. */
+    /** Maximum change sets per namespace that are neither published nor abandoned. */
     public static final int MAX_OPEN = 200;
 
     /** How many change sets of a namespace are kept, the newest. Older ones are dropped once they are finished. */
     public static final int KEPT = 1000;
 
-    /** All who create one at the same time want the same number. */
+    /** High because concurrent creations all compete for the next id. */
     private static final int MAX_ATTEMPTS = 64;
 
     private final Store store;
     private final InstantSource clock;
     private final SecretVault vault;
 
-    /** Makes change sets of documents without secrets; those with some are refused. */
+    /** Creates an instance that rejects documents with secrets. */
     public ChangeSets(Store store, InstantSource clock) {
         this(store, clock, SecretVault.closed(store, clock));
     }
 
     /**
-     * Makes the change sets.
+     * Creates an instance that supports secrets.
      *
-     * @param clock tells when something was done; nothing is decided by it
+     * @param clock timestamps updates
      * @param vault encrypts secrets before they are stored
      */
     public ChangeSets(Store store, InstantSource clock, SecretVault vault) {
@@ -82,7 +81,7 @@ public final class ChangeSets {
     }
 
     /**
-     * Makes an empty change set.
+     * Creates an empty change set.
      *
      * @throws TooManyChangeSetsException if {@value #MAX_OPEN} of the namespace are open
      */
@@ -91,7 +90,7 @@ public final class ChangeSets {
     }
 
     /**
-     * Makes a change set with its drafts, by one transaction.
+     * Creates a change set with its drafts in one transaction.
      *
      * @param changes each of another item of the namespace
      * @throws TooManyChangeSetsException if {@value #MAX_OPEN} of the namespace are open
@@ -134,14 +133,15 @@ public final class ChangeSets {
      *
      * @param limit most change sets wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public ChangeSetPage list(Caller caller, NamespaceName namespace, int limit,
             ChangeSetPage.@Nullable Position from) {
         return list(caller, namespace, _ -> true, limit, from);
     }
 
-    /** Lists some of the change sets in the same way. */
+    /** Lists the change sets that match a filter, newest first. */
     public ChangeSetPage list(Caller caller, NamespaceName namespace, Predicate<ChangeSet> wanted, int limit,
             ChangeSetPage.@Nullable Position from) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
@@ -159,7 +159,7 @@ public final class ChangeSets {
         return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
     }
 
-    /** Returns those that the caller may read and that are neither published nor abandoned, newest first. No others are read. */
+    /** Returns the unfinished change sets that the caller may read, newest first. Does not scan finished ones. */
     public List<ChangeSet> pending(Caller caller, NamespaceName namespace) {
         ReadView view = store.view();
         return view.read(ChangeSetKeys.allOpen(namespace), MAX_OPEN).keys().reversed().stream()
@@ -178,9 +178,9 @@ public final class ChangeSets {
     }
 
     /**
-     * Saves what is to become of an item, in place of what was saved before. A document is checked just as when it is published,
-     * so that its author learns of a mistake and not its reviewer; it is checked again then, since the schema of the item and
-     * what its application says may be others by that time.
+     * Saves or replaces the draft of an item. The document is validated as for publishing, so that the author finds
+     * mistakes before the reviewer does. It is validated again on publication, because the item's schema and property
+     * metadata may have changed.
      *
      * @throws dev.roster.server.config.ConfigException.InvalidDocumentException if the document would not be published
      * @throws ChangeSetStateException unless the change set is open
@@ -201,7 +201,7 @@ public final class ChangeSets {
         }
     }
 
-    /** Adds a draft in the name of who has changed the change set last. */
+    /** Adds a draft, attributed to the user who last updated the change set. */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
         if (change instanceof ItemChange.Publish publish) {
             publish.publication().requireAllowed(change.item(), new DocumentChecks(view));
@@ -301,7 +301,7 @@ public final class ChangeSets {
     }
 
     /**
-     * Some of the change sets of a namespace at one revision.
+     * A page of a namespace's change sets at one revision.
      *
      * @param revision the store revision that this shows
      * @param sets newest first
@@ -313,7 +313,7 @@ public final class ChangeSets {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param before the oldest change set of the page before
@@ -322,7 +322,7 @@ public final class ChangeSets {
     }
 
     /**
-     * What is to become of an item.
+     * A drafted change to an item.
      *
      * @param entry everything but the document
      * @param content the document with its secrets encrypted, null unless one is published

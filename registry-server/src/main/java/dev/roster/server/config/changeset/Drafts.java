@@ -16,12 +16,12 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes drafts of changes, and changes of drafts. */
+/** Converts between item changes and drafts. */
 final class Drafts {
     private Drafts() {}
 
     /**
-     * Returns the draft that says the same as a change.
+     * Converts a change to a draft.
      *
      * @param sealed its document with secrets encrypted, if it publishes one
      */
@@ -59,7 +59,7 @@ final class Drafts {
                 .orElse(null));
     }
 
-    /** Returns the change that a draft says. */
+    /** Converts a draft to a change. */
     static ItemChange change(ReadView view, ChangeSet set, DraftEntry entry) {
         ItemKey item = new ItemKey(set.key().namespace(), entry.item());
         Long base = entry.baseVersion() == 0 ? null : entry.baseVersion();

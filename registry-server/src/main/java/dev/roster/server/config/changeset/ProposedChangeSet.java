@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change set that a member writes by itself and puts into review, or writes anew as long as no person has touched it. Each time its
- * number changes, so nobody approves of what they have not seen. Checks no access. For one thread.
+ * A change set that the server itself creates and submits for review, and rewrites until a person touches it. Each
+ * rewrite changes its number, so reviewers cannot approve what they have not seen. Checks no access. Not thread-safe.
  */
 public final class ProposedChangeSet {
-    /** Most rejected ones that a new change set abandons: each takes three operations of its transaction. */
+    /** Maximum rejected change sets that a new one abandons; each takes three operations of its transaction. */
     private static final int MAX_ABANDONED = 16;
 
     private final ChangeSets sets;
@@ -42,7 +42,7 @@ public final class ProposedChangeSet {
     /**
      * Begins without drafts.
      *
-     * @param before the {@linkplain #isUntouched untouched} one to write anew, null for a new one
+     * @param before the {@linkplain #isUntouched untouched} change set to rewrite, null for a new one
      */
     public ProposedChangeSet(ChangeSets sets, ReadView view, NamespaceName namespace, @Nullable ChangeSet before,
             About about, String author, Instant now) {
@@ -67,30 +67,30 @@ public final class ProposedChangeSet {
                 .filter(set -> set.author().equals(author));
     }
 
-    /** Returns those of its author that a new change set abandons, since nobody else would. What a person has drafted stays. */
+    /** Returns the author's rejected change sets, which nothing else abandons, unless a person saved a draft. */
     private static List<ChangeSet> rejected(ReadView view, NamespaceName namespace, String author) {
         return open(view, namespace, author).filter(old -> old.status() == Status.REJECTED)
                 .filter(old -> old.drafts().stream().allMatch(draft -> draft.savedBy().equals(author)))
                 .limit(MAX_ABANDONED).toList();
     }
 
-    /** Returns what to follow to learn all changes of the change sets of a namespace. */
+    /** Returns the range to watch for all change sets of a namespace. */
     public static KeyRange range(NamespaceName namespace) {
         return ChangeSetKeys.sets(namespace);
     }
 
-    /** Tells whether a change set is still as its author has put it into review. */
+    /** Returns whether a change set is in review and was last updated by its author. */
     public static boolean isUntouched(ChangeSet set) {
         return set.status() == Status.IN_REVIEW && set.updatedBy().equals(set.author());
     }
 
-    /** Returns which change set it is, or is going to be. */
+    /** Returns the key that the change set has or will have. */
     public ChangeSetKey key() {
         return set.key();
     }
 
     /**
-     * Adds a draft, and tells whether there was room for it.
+     * Adds a draft and returns whether it fitted.
      *
      * @throws dev.roster.server.config.ConfigException.InvalidDocumentException if the document would not be published
      * @throws TooManyChangeSetsException if the namespace has no room for another change set
@@ -113,9 +113,10 @@ public final class ProposedChangeSet {
     }
 
     /**
-     * Returns what stores it; one that is left without drafts is abandoned.
+     * Returns the transaction that stores the change set; one without drafts is abandoned.
      *
-     * @param hasNewDocuments whether a draft may have another document although it is based on the same version as before
+     * @param hasNewDocuments whether a draft may have another document although it is based on the same version as
+     *     before
      * @return empty if there is nothing to store
      */
     public Optional<Txn> transaction(@Nullable String description, boolean hasNewDocuments) {

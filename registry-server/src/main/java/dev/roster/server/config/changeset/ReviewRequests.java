@@ -6,13 +6,13 @@ import dev.roster.server.store.KeyValue;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells those who follow the store when somebody asks for review. */
+/** Key range and event decoding for store watches on review requests. */
 public final class ReviewRequests {
     private static final KeyRange SETS = KeyRange.prefix("config/changeset/");
 
     private ReviewRequests() {}
 
-    /** Returns what to follow. */
+    /** Returns the range to watch. */
     public static KeyRange range() {
         return SETS;
     }

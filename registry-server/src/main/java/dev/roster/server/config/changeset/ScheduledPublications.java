@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes change sets when they are due, in the name of whoever has said so. Every member does so; the store sees to it
- * that each is published once. For one thread.
+ * Publishes change sets when they are due, on behalf of the user who scheduled them. Runs on every member; the store's
+ * compares ensure that each is published once. Not thread-safe.
  */
 public final class ScheduledPublications {
 
-    /** Most change sets that one round publishes. */
+    /** Maximum change sets published per round. */
     private static final int MAX_OF_A_ROUND = 20;
 
     private static final String ADDRESS = "(schedule)";
@@ -32,9 +32,9 @@ public final class ScheduledPublications {
     private final Counter failed;
 
     /**
-     * Makes it; nothing happens until {@link #round} is called.
+     * Creates the job; nothing happens until {@link #round} is called.
      *
-     * @param authors tells whether who has said so may still do it
+     * @param authors looks up the current permissions of the user who scheduled a change set
      */
     public ScheduledPublications(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
             MeterRegistry meters) {
@@ -51,7 +51,7 @@ public final class ScheduledPublications {
                 .tag("outcome", outcome).register(meters);
     }
 
-    /** Publishes what is due. What the store cannot do now is due again in the next round. */
+    /** Publishes the change sets that are due. After a store failure they are retried in the next round. */
     public void round() {
         try {
             for (ChangeSetKey key : publisher.due(MAX_OF_A_ROUND)) {
@@ -60,7 +60,7 @@ public final class ScheduledPublications {
         } catch (StoreException e) {
             log.debug("What is due was not published: {}", e.getMessage());
         } catch (RuntimeException e) {
-            // The edge of a thread: what was not foreseen must not end all later rounds.
+            // An unexpected exception must not kill the thread and with it all later rounds.
             log.error("What is due was not published", e);
         }
     }

@@ -10,7 +10,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.Optional;
 
-/** The drafts of all change sets, for those who rotate keys. */
+/** Exposes the drafts of all change sets to key rotation. */
 public final class SealedDrafts implements SealedRecords {
     @Override
     public KeyRange range(NamespaceName namespace) {

@@ -25,21 +25,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application says of its properties: its {@code META-INF/spring-configuration-metadata.json}, and those of its libraries
- * (Spring Boot reference, "Configuration Metadata").
+ * An application's property metadata: its {@code META-INF/spring-configuration-metadata.json} and those of its
+ * libraries (Spring Boot reference, "Configuration Metadata").
  *
- * @param refuses whether documents with faults are refused; otherwise they are only told
- * @param number one more for each time that it was set
+ * @param refuses whether violations reject a document or are only reported
+ * @param number incremented on each update
  * @param properties by uniform name
  */
 record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProperty> properties) {
 
-    /** Most properties of one application: several times those of an application with every starter. */
+    /** Maximum properties per application: several times those of an application with every starter. */
     static final int MAX_PROPERTIES = 20_000;
 
     private static final int VERSION = 1;
 
-    /** Most findings of one document for which the name that was meant is looked for, among all there are. */
+    /** Maximum findings per document that get a name suggestion, since each one scans all known names. */
     private static final int MAX_GUESSES = 100;
 
     private static final String PROPERTIES = "properties[";
@@ -49,9 +49,9 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
     }
 
     /**
-     * Reads a file of metadata.
+     * Parses a metadata file.
      *
-     * @throws InvalidArgumentException if it is none
+     * @throws InvalidArgumentException if it is not valid metadata
      */
     static Collection<CheckedProperty> parse(String json) {
         Optional<DocumentError> flaw = DocumentFormat.JSON.check(json);
@@ -90,7 +90,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
                 "a spring-configuration-metadata.json with properties that have names");
     }
 
-    /** Returns the same with further properties, which replace those of the same name. */
+    /** Merges further properties, which replace those of the same name. */
     static Map<String, CheckedProperty> merge(Map<String, CheckedProperty> before,
             Collection<CheckedProperty> further) {
         Map<String, CheckedProperty> all = new TreeMap<>(before);
@@ -102,7 +102,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
         return all;
     }
 
-    /** Checks a document of the application; the findings are in its order. */
+    /** Validates a document of the application. Findings are in document order. */
     List<CheckFinding> check(DocumentFormat format, String content) {
         if (format != DocumentFormat.YAML && format != DocumentFormat.PROPERTIES && format != DocumentFormat.JSON) {
             return List.of();
@@ -157,7 +157,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
                 property.path() + " " + problem, expected);
     }
 
-    /** Tells whether a name is below a property that may have any parts. */
+    /** Returns whether a name is below a property that allows arbitrary keys, such as a map. */
     private boolean isPart(String name) {
         for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
             CheckedProperty above = properties.get(name.substring(0, dot));
@@ -195,13 +195,13 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
     }
 
     /**
-     * What an application says of one of its properties (Spring Boot reference, "Configuration Metadata", "Property Attributes").
+     * The metadata of one property (Spring Boot reference, "Configuration Metadata", "Property Attributes").
      *
      * @param name in the canonical form, such as {@code spring.datasource.url}
-     * @param type full name of its Java type, null if not said
+     * @param type fully qualified Java type, null if unknown
      * @param deprecated whether it should not be used any more
      * @param removed whether it is not read any more (deprecation level {@code error})
-     * @param replacement the property to use instead, null if not said
+     * @param replacement the property to use instead, null if none
      */
     record CheckedProperty(String name, @Nullable String type, boolean deprecated, boolean removed,
             @Nullable String replacement) {}
@@ -212,7 +212,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
 
         private PropertyName() {}
 
-        /** Returns what is equal for all ways to write a name: without case, hyphens, underscores and indexes of lists. */
+        /** Normalizes a name: lower case, without hyphens, underscores and list indexes. */
         static String uniform(String name) {
             return INDEX.matcher(name).replaceAll("").replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
         }

@@ -20,27 +20,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * What applications say of their properties, by namespace and application. May be used by any thread; changes wait for the
- * store.
- */
+/** Stores property metadata by namespace and application. Thread-safe; writes block on the store. */
 public final class ApplicationMetadatas {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?");
 
     private final Store store;
 
-    /** Keeps them in a store. */
     public ApplicationMetadatas(Store store) {
         this.store = store;
     }
 
     /**
-     * Sets what an application says of its properties.
+     * Sets an application's property metadata.
      *
      * @param json a {@code spring-configuration-metadata.json}
-     * @param append whether it is added to what is known, as that of another library
-     * @param refuse whether documents with faults are refused from then on
-     * @throws InvalidArgumentException if it is none
+     * @param append whether to merge it into the existing metadata, as for another library
+     * @param refuse whether violations reject documents from now on
+     * @throws InvalidArgumentException if it is not valid metadata
      */
     public MetadataSummary set(Caller caller, NamespaceName namespace, String application, String json, boolean append,
             boolean refuse) {
@@ -64,7 +60,7 @@ public final class ApplicationMetadatas {
                 get(caller, namespace, application).number()));
     }
 
-    /** Returns what is known of an application as this member's replica shows it. */
+    /** Returns a summary of an application's metadata from the local replica. */
     public MetadataSummary get(Caller caller, NamespaceName namespace, String application) {
         caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, application));
         return store.view().find(key(namespace, application))
@@ -72,7 +68,7 @@ public final class ApplicationMetadatas {
                 .orElse(new MetadataSummary(application, 0, 0, false));
     }
 
-    /** Forgets what is known of an application; documents are not checked any more. */
+    /** Deletes an application's metadata, so that documents are no longer validated against it. */
     public void remove(Caller caller, NamespaceName namespace, String application) {
         caller.require(Role.EDITOR, AccessScope.of(Kind.ITEMS, namespace, application));
         Outcome.await(store.commit(Txn.of(new DeleteKeys(key(namespace, application)).withoutPrevious())));
@@ -91,12 +87,12 @@ public final class ApplicationMetadatas {
     }
 
     /**
-     * What is known of the properties of an application.
+     * A summary of an application's property metadata.
      *
      * @param application its name
-     * @param number one more for each time that it was set, 0 if nothing is known
+     * @param number incremented on each update, 0 if there is no metadata
      * @param properties how many properties
-     * @param refuses whether documents with faults are refused
+     * @param refuses whether violations reject documents
      */
     public record MetadataSummary(String application, long number, int properties, boolean refuses) {}
 }

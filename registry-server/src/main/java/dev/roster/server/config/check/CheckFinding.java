@@ -3,9 +3,9 @@ package dev.roster.server.config.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something about a property of a document that its application would not do as it says.
+ * A validation finding about one property of a document.
  *
- * @param kind what it is
+ * @param kind the kind of finding
  * @param line line of the property, from 1
  * @param column column of the property, from 1
  * @param path name of the property as it is written
@@ -14,11 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record CheckFinding(Kind kind, int line, int column, String path, String problem, String expected) {
 
-    /** What a finding is. */
     public enum Kind {
-        /** The application has no such property, but others that begin alike. */
+        /** The application has no such property, but others with the same first segment. */
         UNKNOWN,
-        /** The value cannot be made what the property is. */
+        /** The value cannot be converted to the property's type. */
         WRONG_TYPE,
         /** The property should not be used any more. */
         DEPRECATED,
@@ -28,7 +27,7 @@ public record CheckFinding(Kind kind, int line, int column, String path, String 
         SCHEMA
     }
 
-    /** Tells whether a document with this is refused, where that was chosen. */
+    /** Returns whether this finding rejects a document, if rejection is enabled. */
     boolean isFault() {
         return kind != Kind.DEPRECATED;
     }

@@ -3,7 +3,7 @@ package dev.roster.server.config.check;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 
-/** The keys of what documents are checked against, see the package's description. */
+/** The store keys of metadata and schemas; see the package documentation. */
 final class CheckKeys {
     private static final String METADATA = "config/metadata/";
     private static final String SCHEMA = "config/schema/";

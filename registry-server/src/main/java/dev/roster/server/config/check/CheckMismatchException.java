@@ -1,6 +1,6 @@
 package dev.roster.server.config.check;
 
-/** Somebody else was faster: what documents are checked against is not as the caller believes. Nothing was changed. */
+/** A schema or property metadata was changed concurrently. Nothing was changed. */
 public final class CheckMismatchException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class CheckMismatchException extends RuntimeException {
         this.currentNumber = currentNumber;
     }
 
-    /** Returns what is not as the caller believes, for people. */
+    /** Returns a human-readable name of what was changed. */
     public String what() {
         return what;
     }
 
-    /** Returns the number that it has, 0 if there is none. */
+    /** Returns its current version number, 0 if it does not exist. */
     public long currentNumber() {
         return currentNumber;
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks documents against what a view of the store holds for them: the schema of the item, and what the application says to
- * which the item belongs: {@code orders} and {@code orders-production} to {@code orders}. For one thread.
+ * Validates documents against the item's schema and its application's property metadata in a store view. The items
+ * {@code orders} and {@code orders-production} both belong to the application {@code orders}. Not thread-safe.
  */
 public final class DocumentChecks {
 
@@ -23,15 +23,15 @@ public final class DocumentChecks {
     private final TokenReader tokens;
     private final Map<Key, ApplicationMetadata> read = new HashMap<>();
 
-    /** Checks against what a view holds; nothing is said of secrets that are encrypted already. */
+    /** Creates checks that skip encrypted secrets. */
     public DocumentChecks(ReadView view) {
         this(view, TokenReader.NONE);
     }
 
     /**
-     * Checks against what a view holds.
+     * Creates checks that also validate encrypted secrets.
      *
-     * @param tokens reads encrypted secrets, for somebody who may know them
+     * @param tokens decrypts secrets, if the caller may read them
      */
     public DocumentChecks(ReadView view, TokenReader tokens) {
         this.view = view;
@@ -60,7 +60,7 @@ public final class DocumentChecks {
                 .map(one -> new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
     }
 
-    /** Tells whether an item has a schema, or belongs to an application that has said what its properties are. */
+    /** Returns whether an item has a schema or belongs to an application with property metadata. */
     public boolean hasRulesFor(NamespaceName namespace, String item) {
         return view.find(CheckKeys.schema(namespace, item)).isPresent() || storedMetadata(namespace, item) != null;
     }
@@ -79,7 +79,7 @@ public final class DocumentChecks {
         return found == null ? null : read.computeIfAbsent(found.key(), _ -> ApplicationMetadata.read(found.value()));
     }
 
-    /** Looks for the application by name, rather than at all of them: a publication is to cost the same however many there are. */
+    /** Looks up candidate names instead of scanning, so that the cost is independent of the number of applications. */
     private @Nullable KeyValue storedMetadata(NamespaceName namespace, String item) {
         for (String name = item; !name.isEmpty(); name = name.substring(0, Math.max(0, name.lastIndexOf('-')))) {
             KeyValue found = view.find(CheckKeys.metadata(namespace, name)).orElse(null);
@@ -90,14 +90,14 @@ public final class DocumentChecks {
         return null;
     }
 
-    /** Tells what an encrypted secret says, so that it can be checked as its application will see it. */
+    /** Decrypts a secret, so that it can be validated as the application will see it. */
     @FunctionalInterface
     public interface TokenReader {
 
-        /** Reads none: whoever checks may not know them, and what a check says of one would tell something of it. */
+        /** Decrypts nothing, for callers who may not read secrets: findings would leak information about them. */
         TokenReader NONE = (namespace, item, path, token) -> Optional.empty();
 
-        /** Returns the secret, empty if it is not to be read or cannot be. */
+        /** Returns the plaintext, or empty if it may not or cannot be decrypted. */
         Optional<String> read(NamespaceName namespace, String item, String path, String token);
     }
 }

@@ -31,21 +31,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A JSON Schema (drafts 4, 6, 7, 2019-09 and 2020-12, the last if none is named) that documents are checked against. Nothing is
- * ever fetched: references lead within the schema. For one thread and one content: what checking may cost is counted.
+ * A JSON Schema (drafts 4, 6, 7, 2019-09 and 2020-12; the last by default). Never fetches anything: only local
+ * references are allowed. Not thread-safe, and for one document only, because it tracks a cost budget.
  */
 final class ItemSchema {
 
     /** Longest schema, in characters. */
     static final int MAX_CHARACTERS = 256 * 1024;
 
-    /** Most findings of one document; nobody reads more. */
+    /** Maximum findings per document. */
     private static final int MAX_FINDINGS = 100;
 
-    /** Most keywords that are looked at for one document, again and again: a second or so. */
+    /** Maximum keyword evaluations per document: about a second. */
     private static final long MAX_STEPS = 3_000_000;
 
-    /** Deepest that parts of a schema lead into one another for one document. */
+    /** Maximum evaluation depth of subschemas. */
     private static final int MAX_DEPTH = 1000;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -64,7 +64,7 @@ final class ItemSchema {
     /**
      * Reads a schema.
      *
-     * @throws InvalidArgumentException if it is none, too long, or leads elsewhere; field {@code schema}
+     * @throws InvalidArgumentException if it is invalid, too long or has external references; field {@code schema}
      */
     static ItemSchema parse(String text) {
         if (text.length() > MAX_CHARACTERS) {
@@ -100,7 +100,7 @@ final class ItemSchema {
     /**
      * Compiles a schema.
      *
-     * @param typeLoose whether a text may stand for a number, as in properties
+     * @param typeLoose whether a string may stand for a number, as in properties
      */
     private static Schema compile(JsonNode node, SchemaPattern patterns, boolean typeLoose) {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder().typeLoose(typeLoose).locale(Locale.ENGLISH)
@@ -119,7 +119,7 @@ final class ItemSchema {
     }
 
     /**
-     * Refuses a schema by which checking any document costs too much. One that was stored before this was asked goes on being read.
+     * Rejects a schema that is too expensive for any document. Schemas stored before this check existed still load.
      *
      * @throws InvalidArgumentException with the field {@code schema}
      */
@@ -127,7 +127,7 @@ final class ItemSchema {
         SchemaCost.requireBearable(node);
     }
 
-    /** Checks a content whose encrypted secrets are not to be read. */
+    /** Validates content without decrypting its secrets. */
     List<CheckFinding> check(DocumentFormat format, String content) {
         return check(format, content, (path, token) -> Optional.empty());
     }
@@ -135,7 +135,7 @@ final class ItemSchema {
     /**
      * Checks every document of a content; XML and plain text have nothing to check.
      *
-     * @param tokens reads encrypted secrets, by path and text; nothing is said of one that it does not read
+     * @param tokens decrypts secrets by path and token; those that it does not decrypt yield no findings
      */
     List<CheckFinding> check(DocumentFormat format, String content,
             BiFunction<String, String, Optional<String>> tokens) {
@@ -157,7 +157,7 @@ final class ItemSchema {
             for (Error error : validate(strict, values)) {
                 String path = path(error.getInstanceLocation());
                 if (document.isRevealed(path) && ofSecrets == null) {
-                    // A secret is a text here, whatever the application makes of it.
+                    // A secret is always a string here, whatever type the application converts it to.
                     ofSecrets = validate(loose, values).stream().map(ItemSchema::placeAndKeyword)
                             .collect(Collectors.toSet());
                 }
@@ -175,7 +175,7 @@ final class ItemSchema {
                     : CheckFinding.of(Kind.SCHEMA, 1, 1, "", "the schema takes too long for the document: more than "
                             + MAX_STEPS + " steps", "a simpler schema, or a smaller document"));
         } catch (StackOverflowError e) {
-            // A schema that refers to itself without going deeper into the document; the stack is whole again here.
+            // The schema recurses without descending into the document. The stack has unwound by now.
             findings.add(endless());
         }
     }
@@ -219,7 +219,7 @@ final class ItemSchema {
         return path;
     }
 
-    /** Returns the place of a property, or of the first one below it. */
+    /** Returns the position of a property, or of the first one below it. */
     private static @Nullable DocumentProperty place(String path, int document, List<DocumentProperty> places) {
         for (DocumentProperty place : places) {
             boolean below = path.isEmpty() || (place.path().startsWith(path) && (place.path().length() == path.length()

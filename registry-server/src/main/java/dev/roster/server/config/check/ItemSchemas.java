@@ -20,20 +20,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Schemas of items, whether or not the items exist. They hold for what is published from then on. May be used by any thread;
- * changes wait for the store.
+ * Stores the schemas of items, which need not exist. A schema applies to later publications only. Thread-safe; writes
+ * block on the store.
  */
 public final class ItemSchemas {
     private static final int VERSION = 1;
 
     private final Store store;
 
-    /** Keeps them in a store. */
     public ItemSchemas(Store store) {
         this.store = store;
     }
 
-    /** Returns the schema of an item as this member's replica shows it. */
+    /** Returns the schema of an item from the local replica. */
     public SchemaText get(Caller caller, NamespaceName namespace, String item) {
         caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, item));
         return store.view().find(CheckKeys.schema(namespace, item)).map(found -> read(found.value()))
@@ -41,12 +40,12 @@ public final class ItemSchemas {
     }
 
     /**
-     * Sets the schema of an item. For admins: how long it takes to check a document is in the hands of whoever writes its schema.
+     * Sets the schema of an item. Requires the admin role, because a schema determines how long validation takes.
      *
      * @param expectedNumber number of the schema that the caller has seen, 0 for none
      * @param text a JSON Schema, empty for none
-     * @throws InvalidArgumentException if it is no schema
-     * @throws CheckMismatchException if the item has another one
+     * @throws InvalidArgumentException if the schema is invalid
+     * @throws CheckMismatchException if the current schema has another number
      */
     public SchemaText set(Caller caller, NamespaceName namespace, String item, long expectedNumber, String text) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -80,7 +79,7 @@ public final class ItemSchemas {
      * The schema of an item.
      *
      * @param text the JSON Schema, empty if there is none
-     * @param number one more for each time that it was set; 0 if it never was
+     * @param number incremented on each update; 0 if never set
      */
     public record SchemaText(String text, long number) {}
 }

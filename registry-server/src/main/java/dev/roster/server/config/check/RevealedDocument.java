@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a document with its secrets as the application will see them. They are for checks alone, never to be told. */
+/** The values of a document with its secrets in plaintext. For validation only; never expose them. */
 final class RevealedDocument {
     private static final String MARK = "{secret}";
     private static final String ENCRYPTED = "{cipher}";
@@ -23,7 +23,7 @@ final class RevealedDocument {
     /**
      * Reveals the secrets of a document.
      *
-     * @param tokens reads encrypted ones, by path and text
+     * @param tokens decrypts secrets by path and token
      */
     RevealedDocument(Map<String, @Nullable Object> document, BiFunction<String, String, Optional<String>> tokens) {
         this.tokens = tokens;
@@ -34,12 +34,12 @@ final class RevealedDocument {
         return values;
     }
 
-    /** Tells whether a value is a secret that stands in the clear here. Whatever it is for the application, here it is a text. */
+    /** Returns whether a value is a secret in plaintext. It is a string here, whatever its type in the application. */
     boolean isRevealed(String path) {
         return revealed.contains(path);
     }
 
-    /** Tells whether a value is a secret that could not be read, so that nothing can be said of it. */
+    /** Returns whether a value is a secret that could not be decrypted and so cannot be validated. */
     boolean isClosed(String path) {
         return closed.contains(path);
     }

@@ -11,15 +11,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Counts how many parts of a schema are applied to one and the same value. A few lines in which each part refers three times to the
- * next make billions of it. What goes deeper into the document is counted while a document is checked.
+ * Counts the subschemas that apply to a single value. A few lines, each referring three times to the next, would expand
+ * to billions. The cost of descending into the document is bounded during validation instead.
  */
 final class SchemaCost {
 
-    /** Most parts that are applied to one value: far more than schemas that people write have altogether. */
+    /** Maximum subschemas applied to one value: far more than a handwritten schema has in total. */
     private static final long MAX_PARTS = 10_000;
 
-    /** Most references, one leading to the next. */
+    /** Maximum length of a chain of references. */
     private static final int MAX_CHAIN = 200;
 
     private static final long UNDER_WAY = -1;
@@ -33,7 +33,7 @@ final class SchemaCost {
         this.root = root;
     }
 
-    /** Refuses a schema that costs too much, with the field {@code schema}. */
+    /** Rejects a schema that is too expensive, with the field {@code schema}. */
     static void requireBearable(JsonNode schema) {
         SchemaCost cost = new SchemaCost(schema);
         for (JsonNode part : schema.findParents("$ref")) {
@@ -67,7 +67,7 @@ final class SchemaCost {
         return cost;
     }
 
-    /** Returns the parts that are applied to the same value as this one. */
+    /** Returns the subschemas that apply to the same value as this one. */
     private List<JsonNode> applied(JsonNode part) {
         List<JsonNode> all = new ArrayList<>();
         for (var entry : part.properties()) {
@@ -85,7 +85,7 @@ final class SchemaCost {
         return all;
     }
 
-    /** Returns where a reference leads; nowhere if it names an anchor, which is followed only when documents are checked. */
+    /** Resolves a reference. Anchors yield a missing node: they are resolved only during validation. */
     private JsonNode target(String reference) {
         String pointer = URLDecoder.decode(reference.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8);
         return pointer.isEmpty() || pointer.startsWith("/") ? root.at(pointer) : MissingNode.getInstance();

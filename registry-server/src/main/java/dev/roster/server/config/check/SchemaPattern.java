@@ -7,21 +7,21 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Patterns of a schema for one document, with a bound on what looking for one may cost: an expression such as {@code (a+)+$} would otherwise take
- * years for a text of forty letters. Patterns are those of Java, not of ECMA 262. For one thread.
+ * Regular expressions of a schema with a matching budget per document, against catastrophic backtracking as in
+ * {@code (a+)+$}. Uses Java's syntax, not ECMA 262. Not thread-safe.
  */
 final class SchemaPattern implements RegularExpressionFactory {
     private static final int MAX_CHARACTERS = 1000;
 
-    /** Most characters that are looked at, again and again, for one text: some milliseconds. */
+    /** Maximum character reads for one value: a few milliseconds. */
     private static final int MAX_STEPS = 1_000_000;
 
-    /** The same for all texts that this has looked at: a second or so. A document may have many, and a schema many patterns. */
+    /** Maximum character reads for all values and patterns together: about a second. */
     private static final long MAX_ALL_STEPS = 100_000_000;
 
     private long allSteps;
 
-    /** Ends a search that takes too long. */
+    /** Aborts a match that exceeds the budget. */
     static final class TooCostlyException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -53,19 +53,18 @@ final class SchemaPattern implements RegularExpressionFactory {
         try {
             return pattern.matcher(new Counted(text, steps, pattern.pattern())).find();
         } catch (StackOverflowError e) {
-            // Java looks for some repetitions by going deeper for each; the stack is whole again here.
+            // Java's regex engine recurses for some repetitions. The stack has unwound by now.
             throw new TooCostlyException(pattern.pattern());
         } finally {
             allSteps += steps.count;
         }
     }
 
-    /** How often a text was looked at. */
     private static final class Steps {
         private int count;
     }
 
-    /** A text that counts how often it is looked at. */
+    /** A text that counts character reads. */
     private record Counted(CharSequence text, Steps steps, String pattern) implements CharSequence {
         @Override
         public char charAt(int index) {

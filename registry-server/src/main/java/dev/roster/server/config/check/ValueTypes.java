@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Which texts Spring Boot can make a Java type of (reference, "Properties Conversion"). Of types that are not known here any
- * text may be right, and so may one with a placeholder or an encrypted value.
+ * Checks whether Spring Boot can convert a value to a Java type (reference, "Properties Conversion"). Unknown types,
+ * placeholders and secrets always pass.
  */
 final class ValueTypes {
     private static final Set<String> TRUTH = Set.of("true", "false", "on", "off", "yes", "no", "1", "0");
@@ -37,7 +37,7 @@ final class ValueTypes {
 
     private ValueTypes() {}
 
-    /** Returns what is expected of a type, if a text is not right for it. */
+    /** Returns the expected form if a value cannot be converted to a type. */
     static Optional<String> refusal(String type, String text) {
         Type known = TYPES.get(type);
         String value = text.strip();
@@ -48,7 +48,7 @@ final class ValueTypes {
         return known.test.test(value) ? Optional.empty() : Optional.of(known.expected);
     }
 
-    /** Tells whether a property of this type may have parts of any name. */
+    /** Returns whether a property of this type may have arbitrary nested keys. */
     static boolean isOpen(String type) {
         return type.startsWith("java.util.Map") || type.startsWith("java.util.Properties") || isList(type);
     }

@@ -1,12 +1,12 @@
 /**
- * What documents are checked against beyond their format: what an application says of its own properties, and schemas.
+ * Validation of documents beyond their syntax: against an application's property metadata and against JSON Schemas.
  *
- * <p>Offers {@link dev.roster.server.config.check.ApplicationMetadatas}, {@link dev.roster.server.config.check.ItemSchemas} and
- * {@link dev.roster.server.config.check.DocumentChecks}, by which configuration checks what is to be published. Knows no
- * versions and no HTTP.
+ * <p>The entry points are {@link dev.roster.server.config.check.ApplicationMetadatas},
+ * {@link dev.roster.server.config.check.ItemSchemas} and {@link dev.roster.server.config.check.DocumentChecks}, which
+ * validates documents before publication. Independent of versions and HTTP.
  *
- * <p>Keys: {@code config/metadata/<namespace>/<application>}, what an application says of its properties; {@code
- * config/schema/<namespace>/<item>}, the schema of an item.
+ * <p>Store keys: {@code config/metadata/<namespace>/<application>} holds an application's property metadata,
+ * {@code config/schema/<namespace>/<item>} an item's schema.
  */
 @NullMarked
 package dev.roster.server.config.check;

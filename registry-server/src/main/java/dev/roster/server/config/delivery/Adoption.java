@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the current version of an item has come, as applications say, whichever member they talk to.
+ * The cluster-wide adoption of an item's current version, as reported by applications.
  *
  * @param revision the store revision of the current version
  * @param item the item
  * @param version its current version
- * @param clients how many applications follow the item
+ * @param clients how many applications subscribe to the item
  * @param fetched how many of them have fetched the current version
- * @param applied how many run with it, without errors
+ * @param applied how many have applied it without errors
  * @param failed how many have fetched it and report errors
- * @param versions what they make of each version that one of them runs with or has fetched, the newest version first
- * @param pending those that do not run with the current version without errors: first those with errors, then by name; at
- *     most {@link DeliveryReports#MAX_PENDING}
+ * @param versions counts for each version that an application uses or has fetched, newest first
+ * @param pending applications that are outdated or report errors: those with errors first, then by name; at most
+ *     {@link DeliveryReports#MAX_PENDING}
  */
 public record Adoption(long revision, ItemKey item, long version, int clients, int fetched, int applied, int failed,
         List<Count> versions, List<Client> pending) {
@@ -28,41 +28,40 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
     }
 
     /**
-     * What applications make of a version.
+     * Application counts for one version.
      *
      * @param version the version, 0 for none
-     * @param clients how many run with it
+     * @param clients how many use it
      * @param applied how many of them report no errors
-     * @param fetched of how many it is the version that they have fetched last
+     * @param fetched how many have it as their last fetched version
      * @param failed how many of these report errors
-     * @param unhealthy how many of those that run with it are not well, by their own word or as {@link ClientHealth} knows
+     * @param unhealthy how many that use it are unhealthy, by their own report or by {@link ClientHealth}
      */
     public record Count(long version, int clients, int applied, int fetched, int failed, int unhealthy) {
 
-        /** Returns what applications make of a version that none knows. */
+        /** Returns zero counts for a version. */
         public static Count none(long version) {
             return new Count(version, 0, 0, 0, 0, 0);
         }
 
-        /** Returns the sum of what some make of a version and what others do. */
         Count plus(Count other) {
             return new Count(version, clients + other.clients, applied + other.applied, fetched + other.fetched,
                     failed + other.failed, unhealthy + other.unhealthy);
         }
     }
 
-    /** Returns what applications make of a version. */
+    /** Returns the counts for a version. */
     public Count of(long wanted) {
         return versions.stream().filter(count -> count.version() == wanted).findFirst().orElse(Count.none(wanted));
     }
 
     /**
-     * An application that follows the item.
+     * An application that subscribes to the item.
      *
      * @param client which one
-     * @param application its name, null if not said
-     * @param report what it says of the item
-     * @param reportedAt since when it says so
+     * @param application its name, null if not reported
+     * @param report its report on the item
+     * @param reportedAt since when the report has been unchanged
      */
     public record Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {}
 }

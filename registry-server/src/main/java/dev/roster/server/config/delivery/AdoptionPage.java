@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Some of the items of a namespace.
+ * A page of a namespace's items with their adoption.
  *
  * @param revision the store revision that this shows
  * @param items in the order that was asked for
- * @param counts how many items there are by what is to be said of them: of those that are asked for, whatever their status
+ * @param counts item counts by status, for the query without its status filter
  * @param labels the most frequent labels of these, and how many have each
- * @param complete false if the namespace has more than {@value ItemAdoptions#MAX_ITEMS} items: further ones are not looked at
+ * @param complete false if the namespace has more than {@value ItemAdoptions#MAX_ITEMS} items; the rest are ignored
  */
 public record AdoptionPage(long revision, List<ItemAdoption> items, Map<Status, Integer> counts, List<LabelUse> labels,
         boolean complete) {
@@ -24,13 +24,13 @@ public record AdoptionPage(long revision, List<ItemAdoption> items, Map<Status, 
     /**
      * A label.
      *
-     * @param key what it says
+     * @param key its key
      * @param value its value
      * @param items how many items have it
      */
     public record LabelUse(String key, String value, int items) {}
 
-    /** Returns how many items are asked for of which that is to be said. */
+    /** Returns the number of matching items with a status. */
     public int count(Status status) {
         return counts.getOrDefault(status, 0);
     }

@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which items of a namespace are asked for, and in which order.
+ * Filter, order and page of an item listing.
  *
- * @param contains what the name, the owner, a label or the comment of the current version contains, whatever the case; empty for any
- * @param labels what is said of the item, each with this value; empty for any
- * @param status what is to be said of them, null for any
+ * @param contains case-insensitive substring of the name, the owner, a label or the current version's comment; empty
+ *     for any
+ * @param labels labels that the item must have; empty for any
+ * @param status the required status, null for any
  * @param order how they are ordered
  * @param offset how many of them to leave out first, 0 or more
  * @param limit most items wanted, 1 to {@value #MAX_LIMIT}
@@ -22,25 +23,25 @@ import org.jspecify.annotations.Nullable;
 public record AdoptionQuery(String contains, Map<String, String> labels, @Nullable Status status, Order order,
         int offset, int limit) {
 
-    /** Longest text that is looked for. */
+    /** Maximum length of the search text. */
     public static final int MAX_CHARACTERS = 200;
 
-    /** Most items of a page. */
+    /** Maximum page size. */
     public static final int MAX_LIMIT = 1000;
 
-    /** How items are ordered; those that are equal by it, by name. */
+    /** The sort order; ties are sorted by name. */
     public enum Order {
-        /** What needs somebody comes first. */
+        /** Items that need attention first. */
         NEED,
         /** By name. */
         NAME,
-        /** What was published last comes first. */
+        /** Most recently published first. */
         PUBLISHED,
-        /** What most applications follow comes first. */
+        /** Most subscribers first. */
         CLIENTS
     }
 
-    /** Refuses what is out of range with {@link InvalidArgumentException}. */
+    /** Rejects values out of range with {@link InvalidArgumentException}. */
     public AdoptionQuery {
         if (contains.length() > MAX_CHARACTERS) {
             throw new InvalidArgumentException("contains", contains, "at most " + MAX_CHARACTERS + " characters");
@@ -78,7 +79,7 @@ public record AdoptionQuery(String contains, Map<String, String> labels, @Nullab
         };
     }
 
-    /** Tells whether an item is asked for, whatever is to be said of it. */
+    /** Returns whether an item matches the query, ignoring the status filter. */
     boolean matches(ItemAdoption one) {
         return one.details().labels().entrySet().containsAll(labels.entrySet())
                 && (contains.isEmpty()

@@ -2,18 +2,18 @@ package dev.roster.server.config.delivery;
 
 import dev.roster.server.argument.NamespaceName;
 
-/** Knows from elsewhere how applications are that report on their configuration. May be called by any thread, and often. */
+/** An external source of health information about reporting applications. Called often, from any thread. */
 @FunctionalInterface
 public interface ClientHealth {
 
-    /** Knows nothing against any. */
+    /** Treats every application as healthy. */
     ClientHealth UNKNOWN = (namespace, application, client) -> true;
 
     /**
-     * Tells whether nothing is known against an application.
+     * Returns true unless the application instance is known to be unhealthy.
      *
      * @param namespace where it reports
-     * @param application its name, as it says
+     * @param application its name, as reported
      * @param client which of its instances
      */
     boolean isWell(NamespaceName namespace, String application, ClientName client);

@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the profiles of clients from the items that they follow: with {@code orders-eu}, one of {@code orders} has the profile
- * {@code eu}. Only items that the caller may read count. Made for one answer.
+ * Infers clients' profiles from their subscriptions: an {@code orders} client that subscribes to {@code orders-eu} has
+ * the profile {@code eu}. Only items that the caller may read count. Used for one response.
  */
 final class ClientProfiles {
     private static final String SHARED = "application";
 
-    /** What Spring calls the profile that is there when none is active. */
+    /** Spring's profile when none is active. */
     private static final String DEFAULT_PROFILE = "default";
 
-    /** Most summaries that are read for an application: 20 profiles at five members. */
+    /** Maximum summaries read per application: 20 profiles on five members. */
     private static final int MAX_SUMMARIES = 100;
 
     private final Caller caller;
@@ -38,12 +38,12 @@ final class ClientProfiles {
         this.namespace = namespace;
     }
 
-    /** Looks at what a client has reported to this member. */
+    /** Adds a report that this member received. */
     void add(ClientReport report) {
         report.items().forEach(item -> note(report.client(), report.application(), item.item()));
     }
 
-    /** Looks for clients of other members in what these have told. */
+    /** Adds the clients of other members from their shared summaries. */
     void addTold(ReadView view, List<Client> clients) {
         for (String prefix : clients.stream().flatMap(client -> prefixes(client.application())).distinct().toList()) {
             for (KeyValue stored : view.read(SummaryRecord.keys(namespace, prefix), MAX_SUMMARIES).keys()) {
@@ -53,7 +53,7 @@ final class ClientProfiles {
         }
     }
 
-    /** Returns the profiles of a client by name; reports do not tell in which order they are active. */
+    /** Returns a client's profiles sorted by name; reports do not include the activation order. */
     List<String> of(ClientName client) {
         SortedSet<String> known = profiles.get(client);
         return known == null ? List.of() : List.copyOf(known);

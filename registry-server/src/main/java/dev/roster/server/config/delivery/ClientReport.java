@@ -9,24 +9,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application says of all items of a namespace that it follows.
+ * An application's report on all items that it subscribes to in a namespace.
  *
  * @param namespace where they are
- * @param client which application says so
- * @param application its name, to {@value #MAX_NAME} characters, null if not said
- * @param healthy whether the application is well, as far as it knows
+ * @param client the reporting application instance
+ * @param application its name, at most {@value #MAX_NAME} characters, null if not reported
+ * @param healthy whether the application considers itself healthy
  * @param items 1 to {@value #MAX_ITEMS}, each once
  */
 public record ClientReport(NamespaceName namespace, ClientName client, @Nullable String application,
         boolean healthy, List<ItemReport> items) {
 
-    /** Longest name of an application. */
     public static final int MAX_NAME = 128;
 
-    /** Most items of a report: an application with 20 profiles asks for 42. */
+    /** Maximum items per report; an application with 20 profiles requests 42. */
     public static final int MAX_ITEMS = 100;
 
-    /** Refuses a report on nothing, or on too much, with {@link InvalidArgumentException}. */
+    /** Rejects an empty or oversized report with {@link InvalidArgumentException}. */
     public ClientReport {
         if (application != null && (application.isBlank() || application.length() > MAX_NAME)) {
             throw new InvalidArgumentException("application", application, "1 to " + MAX_NAME + " characters");
@@ -44,19 +43,19 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
     }
 
     /**
-     * What has become of an item in an application.
+     * The state of one item in an application.
      *
      * @param item the item
      * @param fetched the version that it has fetched last, 0 if the item does not exist for it
-     * @param applied the version that it runs with, 0 for none
-     * @param errors why the fetched version was not applied, or not by all of the application; at most {@value #MAX_ERRORS}
+     * @param applied the version that it uses, 0 for none
+     * @param errors why the fetched version was not applied, or only partly; at most {@value #MAX_ERRORS}
      */
     public record ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors) {
 
-        /** Most errors of a report on an item: further ones say no more. */
+        /** Maximum errors per item. */
         public static final int MAX_ERRORS = 20;
 
-        /** Refuses impossible numbers and too many errors with {@link InvalidArgumentException}. */
+        /** Rejects negative versions and too many errors with {@link InvalidArgumentException}. */
         public ItemReport {
             check("fetchedVersion", fetched);
             check("appliedVersion", applied);
@@ -68,8 +67,8 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         }
 
         /**
-         * Tells whether the application does not run with the current version yet, or not well. A version beyond the current one
-         * is that of a gray release, which this application is to run with.
+         * Returns whether the application uses an older version or reports errors. A version newer than the current one
+         * comes from a gray release and is not outdated.
          */
         boolean isBehind(long currentVersion) {
             return applied < currentVersion || !errors.isEmpty();
@@ -83,17 +82,17 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
     }
 
     /**
-     * Something in a document that an application could not make use of.
+     * A part of a document that an application could not apply.
      *
      * @param property name of the property, to {@value #MAX_CHARACTERS} characters, empty if it is not about one
      * @param message what is wrong, 1 to {@value #MAX_CHARACTERS} characters
      */
     public record BindingError(String property, String message) {
 
-        /** Longest name and message. */
+        /** Maximum length of the property name and the message. */
         public static final int MAX_CHARACTERS = 500;
 
-        /** Refuses texts that are too long with {@link InvalidArgumentException}. */
+        /** Rejects a blank message and overlong texts with {@link InvalidArgumentException}. */
         public BindingError {
             if (property.length() > MAX_CHARACTERS) {
                 throw new InvalidArgumentException("property", property, "at most " + MAX_CHARACTERS + " characters");

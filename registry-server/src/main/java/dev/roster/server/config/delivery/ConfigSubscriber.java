@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * An application that follows an item.
+ * An application that subscribes to an item.
  *
  * @param namespace where both are
- * @param all what it says of all items
- * @param report what it says of this one
- * @param since since when it says so
+ * @param all its full report
+ * @param report its report on this item
+ * @param since since when that has been unchanged
  */
 record ConfigSubscriber(NamespaceName namespace, ClientReport all, ItemReport report, Instant since) {
     static final Comparator<ConfigSubscriber> BY_NAME = Comparator.comparing(one -> one.all.client());

@@ -35,31 +35,31 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what applications report to this member, in memory, and tells how far a version has come in the whole cluster: from
- * these reports, and from what other members have told by {@link SharedReports}. May be used by any thread; nothing here
- * waits, but for a lock that is held for microseconds, or milliseconds while adoption is counted over all reports.
+ * Keeps the reports that this member receives in memory, and computes cluster-wide adoption from them and from the
+ * summaries that other members write through {@link SharedReports}. Thread-safe. Blocks only on a lock that is held for
+ * microseconds, or for milliseconds while all reports are counted.
  *
- * <p>A report replaces the one before of the same application in the same namespace. It counts for {@link #LIFETIME}, so an
- * application has to repeat it, and one that is gone is forgotten.
+ * <p>A report replaces the same client's previous one in the namespace. It expires after {@link #LIFETIME}, so clients
+ * must repeat it, and those that have stopped are forgotten.
  */
 public final class DeliveryReports {
 
-    /** How long a report counts. */
+    /** How long a report is valid. */
     public static final Duration LIFETIME = Duration.ofMinutes(3);
 
-    /** Most reports that are kept, of some hundred bytes usually. Beyond them the oldest is dropped. */
+    /** Maximum reports kept, typically a few hundred bytes each. Beyond that the oldest is evicted. */
     public static final int MAX_REPORTS = 20_000;
 
-    /** Most characters of errors that are kept in all: beyond them the errors of further reports are counted, not kept. */
+    /** Maximum total characters of error texts. Beyond that, errors are counted but their texts are dropped. */
     static final int MAX_ERROR_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Most reports that are taken within a second of the clock: beyond them applications are asked to wait. */
+    /** Maximum reports accepted per clock second. Beyond that, applications are asked to wait. */
     public static final int MAX_REPORTS_PER_SECOND = 5_000;
 
-    /** Most applications that an answer names. */
+    /** Maximum applications listed in a response. */
     public static final int MAX_PENDING = 100;
 
-    /** Most members whose summaries are read. A cluster has far fewer. */
+    /** Maximum members whose summaries are read. A cluster has far fewer. */
     private static final int MAX_MEMBERS = 100;
 
     private static final BindingError NOT_KEPT = new BindingError("",
@@ -71,7 +71,7 @@ public final class DeliveryReports {
      * A report.
      *
      * @param at when it came last
-     * @param since of each item, when this was said of it first, with nothing else said since
+     * @param since per item, since when its report has been unchanged
      */
     private record Kept(ClientReport report, Instant at, List<Instant> since, int errorCharacters) {}
 
@@ -89,20 +89,20 @@ public final class DeliveryReports {
     private int ofSecond;
     private volatile @Nullable DeliveryObserver observer;
 
-    /** Items of which something else is reported than other members were told. Guarded by {@link #reports}. */
+    /** Items whose reports may have changed since they were last shared. Guarded by {@link #reports}. */
     private final Set<ItemKey> changed = new LinkedHashSet<>();
 
-    /** Makes it, with no reports, for applications of which nothing else is known. */
+    /** Creates an instance without external health information. */
     public DeliveryReports(Store store, String self, InstantSource clock, MeterRegistry meters) {
         this(store, self, ClientHealth.UNKNOWN, clock, meters);
     }
 
     /**
-     * Makes it, with no reports.
+     * Creates an empty instance.
      *
      * @param self name of this member
-     * @param health asked for every application that is counted, whether it is well beside what it says itself
-     * @param clock tells which reports are too old
+     * @param health consulted for every counted application, in addition to its self-reported health
+     * @param clock expires reports
      */
     public DeliveryReports(Store store, String self, ClientHealth health, InstantSource clock, MeterRegistry meters) {
         this.store = store;
@@ -119,9 +119,9 @@ public final class DeliveryReports {
     }
 
     /**
-     * Keeps a report in place of the one before.
+     * Stores a report, replacing the client's previous one.
      *
-     * @return false if it was not taken, because too many come at once
+     * @return false if it was rejected by the rate limit
      */
     public boolean add(Caller caller, ClientReport report) {
         requireReadable(caller, report);
@@ -155,7 +155,7 @@ public final class DeliveryReports {
         return true;
     }
 
-    /** Has an observer told of what is new in each report from now on. */
+    /** Sets the observer that is notified of changes in later reports. */
     public void observe(DeliveryObserver next) {
         observer = next;
     }
@@ -166,7 +166,7 @@ public final class DeliveryReports {
                 && said.errors().isEmpty() == item.errors().isEmpty());
     }
 
-    /** Whoever may not read an item has nothing to say of it, which could end the gray release of somebody else. */
+    /** Reporting on an item requires read access, because a report can abort its gray release. */
     private static void requireReadable(Caller caller, ClientReport report) {
         caller.requireSomewhere(Role.APPLICATION, report.namespace(), null);
         report.items()
@@ -183,7 +183,7 @@ public final class DeliveryReports {
     }
 
     /**
-     * Tells how far the current version of an item has come.
+     * Returns the adoption of an item's current version.
      *
      * @throws dev.roster.server.config.ConfigException.ItemNotFoundException if there is no such item
      */
@@ -199,13 +199,13 @@ public final class DeliveryReports {
                         .filter(one -> one.report().isBehind(count.version())).limit(MAX_PENDING).toList());
     }
 
-    /** Tells what applications make of a version of an item, be it current or not. */
+    /** Returns the application counts for any version of an item. */
     public Count count(ItemKey item, long version) {
         return summary(store.view(), item, version).versions().stream().filter(one -> one.version() == version)
                 .findFirst().orElse(Count.none(version));
     }
 
-    /** Returns an example of what does not fit of a version of an item: an application, and an error that it reports. */
+    /** Returns a sample failure for a version of an item: a client and one error that it reports. */
     public Optional<String> findFailure(ItemKey item, long version) {
         return summary(store.view(), item, version).named().stream()
                 .filter(one -> one.report().fetched() == version && !one.report().errors().isEmpty())
@@ -224,18 +224,18 @@ public final class DeliveryReports {
         return sum;
     }
 
-    /** Returns what the other members have told of an item. */
+    /** Returns the other members' summaries of an item. */
     List<DeliverySummary> toldByOthers(ReadView view, ItemKey item) {
         return view.read(SummaryRecord.keys(item), MAX_MEMBERS).keys().stream().filter(this::isOfOthers)
                 .map(stored -> SummaryRecord.read(item.name(), stored)).toList();
     }
 
-    /** Tells whether a summary is that of another member: what this one knows is newer than what it has told. */
+    /** Returns whether a summary is another member's. This member's own is older than its in-memory reports. */
     boolean isOfOthers(KeyValue summary) {
         return !SummaryRecord.member(summary.key()).equals(self);
     }
 
-    /** Returns who follows any item of a namespace, as far as this member gets their reports. */
+    /** Returns the subscribers in a namespace that report to this member. */
     List<ConfigSubscriber> followers(NamespaceName namespace) {
         List<ConfigSubscriber> followers = new ArrayList<>();
         synchronized (reports) {
@@ -253,14 +253,14 @@ public final class DeliveryReports {
         }
     }
 
-    /** Returns items with a gray release: how applications are is looked at all the time, and not only when they report. */
+    /** Returns the items with a gray release, whose clients' health is re-evaluated even without new reports. */
     Set<ItemKey> watched(int limit) {
         Set<ItemKey> items = new LinkedHashSet<>();
         store.view().read(GrayMark.all(), limit).keys().forEach(stored -> items.add(GrayMark.item(stored.key())));
         return items;
     }
 
-    /** Returns items of which something else is reported than before, and takes them for told. */
+    /** Removes and returns items whose reports have changed. */
     Set<ItemKey> takeChanged(int limit) {
         Set<ItemKey> taken = new LinkedHashSet<>();
         synchronized (reports) {
@@ -274,14 +274,14 @@ public final class DeliveryReports {
         return taken;
     }
 
-    /** Takes it back that items were told. */
+    /** Marks items as changed again, so that they are shared later. */
     void markChanged(Set<ItemKey> items) {
         synchronized (reports) {
             changed.addAll(items);
         }
     }
 
-    /** Returns what applications report to this member of each of the items. */
+    /** Summarizes this member's reports for each item. */
     Map<ItemKey, DeliverySummary> summaries(Set<ItemKey> items) {
         ConfigView view = new ConfigView(store.view());
         Map<ItemKey, Long> current = new LinkedHashMap<>();
@@ -314,7 +314,7 @@ public final class DeliveryReports {
         }
     }
 
-    /** Drops what is too old. Reports are in the order of time unless the clock was set back; then some stay for longer. */
+    /** Evicts expired reports. They are in time order unless the clock was set back; then some expire late. */
     private void dropOld(Instant now) {
         Instant oldest = now.minus(LIFETIME);
         Iterator<Kept> all = reports.values().iterator();
@@ -339,7 +339,7 @@ public final class DeliveryReports {
         kept.report.items().forEach(item -> changed.add(new ItemKey(kept.report.namespace(), item.item())));
     }
 
-    /** Returns what is to be kept of a report: where there are too many errors already, only that there are some. */
+    /** Returns the report to keep. If the budget for error texts is exhausted, a placeholder replaces its errors. */
     private Kept bounded(ClientReport report, Instant now, @Nullable Kept before) {
         int characters = 0;
         for (ItemReport item : report.items()) {
@@ -360,7 +360,7 @@ public final class DeliveryReports {
         return new Kept(kept, now, since(kept, now, before), 0);
     }
 
-    /** Applications report their items in the same order each time; if one does not, what it says counts as said just now. */
+    /** Compares by position: clients report items in a stable order, and a moved item counts as just changed. */
     private static List<Instant> since(ClientReport report, Instant now, @Nullable Kept before) {
         if (before == null) {
             return Collections.nCopies(report.items().size(), now);

@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What has become of one item in the applications that talk to one member: small enough to be told to all members.
+ * A summary of one member's reports on one item, small enough to replicate.
  *
- * @param clients how many applications follow the item
- * @param versions what they make of each version, the newest first
- * @param named some of them: first those that do not run with the current version or have errors, then the others
+ * @param clients how many applications subscribe to the item
+ * @param versions counts per version, newest first
+ * @param named a sample of the applications, first those that are outdated or have errors
  */
 record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
 
-    /** Most versions of a summary: what further ones come to is counted in {@code clients} alone. */
+    /** Maximum versions in a shared summary; the rest count only in {@code clients}. */
     static final int MAX_VERSIONS = 50;
 
-    /** Most applications that a summary names to other members, and most errors of each. */
+    /** Maximum applications in a shared summary, and maximum errors for each. */
     static final int MAX_SHARED_NAMES = 30;
     static final int MAX_SHARED_ERRORS = 3;
 
@@ -38,7 +38,7 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         named = List.copyOf(named);
     }
 
-    /** Sums up what applications say of an item whose current version is that. */
+    /** Summarizes the reports on an item, given its current version. */
     static DeliverySummary of(List<ConfigSubscriber> followers, long currentVersion, ClientHealth health) {
         Map<Long, Count> counts = new TreeMap<>(Comparator.reverseOrder());
         for (ConfigSubscriber follower : followers) {
@@ -74,7 +74,7 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         return clients == 0;
     }
 
-    /** Returns what is told to other members. */
+    /** Returns the truncated form that is shared with other members. */
     DeliverySummary shared() {
         List<Count> kept = versions.stream()
                 .sorted(Comparator.comparingInt((Count count) -> count.clients() + count.fetched()).reversed())
@@ -91,7 +91,7 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
                 pending.reportedAt());
     }
 
-    /** Returns this together with what another member knows. */
+    /** Merges this with another member's summary. */
     DeliverySummary plus(DeliverySummary other) {
         Map<Long, Count> counts = new TreeMap<>(Comparator.reverseOrder());
         versions.forEach(count -> counts.put(count.version(), count));

@@ -7,33 +7,33 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item among others: what it is, and what applications make of it.
+ * An item in a listing, with its adoption.
  *
  * @param item which one
  * @param current its current version
- * @param details what people say of it
- * @param gray the version that a gray release has for some, empty if none runs
- * @param clients how many applications follow it
- * @param well how many of them run with the current version or that of a gray release, without errors
+ * @param details its labels, owner and description
+ * @param gray the version staged by a gray release, empty if none is running
+ * @param clients how many applications subscribe to it
+ * @param well how many of them use the current or the gray version without errors
  * @param failed how many report errors
  * @param example one that reports errors, null if none does
  */
 public record ItemAdoption(ItemKey item, ReleaseEntry current, ItemDetails details, OptionalLong gray, int clients,
         int well, int failed, Adoption.@Nullable Client example) {
 
-    /** What is to be said of an item first; what needs somebody comes first. */
+    /** An item's overall status, most urgent first. */
     public enum Status {
         /** An application reports errors. */
         FAILED,
-        /** A gray release runs, or an application does not run with the current version yet. */
+        /** A gray release is running, or an application has not applied the current version yet. */
         CHANGING,
-        /** All applications that follow it run with it. */
+        /** All subscribers have applied it. */
         APPLIED,
-        /** No application follows it. */
+        /** It has no subscribers. */
         UNUSED
     }
 
-    /** Returns what is to be said first. */
+    /** Returns the most urgent status that applies. */
     public Status status() {
         if (failed > 0) {
             return Status.FAILED;

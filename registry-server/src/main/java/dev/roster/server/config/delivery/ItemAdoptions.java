@@ -28,15 +28,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applications make of all items of a namespace, so that those that need somebody are found among thousands. May be used by any
- * thread. Each answer reads all items without their content, and all reports: tens of milliseconds for 10,000 items.
+ * Lists the adoption of all items of a namespace, to find those that need attention among thousands. Thread-safe. Each
+ * call reads all items (without content) and all reports: tens of milliseconds for 10,000 items.
  */
 public final class ItemAdoptions {
 
-    /** Most items that are looked at. */
+    /** Maximum items scanned. */
     public static final int MAX_ITEMS = 20_000;
 
-    /** Most labels that are counted. */
+    /** Maximum labels returned with their counts. */
     private static final int MAX_LABELS = 20;
 
     private static final int READ_AT_ONCE = 1_000;
@@ -44,7 +44,6 @@ public final class ItemAdoptions {
     private final Store store;
     private final DeliveryReports reports;
 
-    /** Makes it. */
     public ItemAdoptions(Store store, DeliveryReports reports) {
         this.store = store;
         this.reports = reports;
@@ -124,7 +123,7 @@ public final class ItemAdoptions {
         }
     }
 
-    /** What is counted of one item. */
+    /** The counts for one item. */
     private static final class Tally {
         private final long current;
         private int clients;
@@ -156,7 +155,7 @@ public final class ItemAdoptions {
                     .ifPresent(this::example);
         }
 
-        /** The first by name, so that it is the same one whichever member is asked. */
+        /** Keeps the first by name, so that every member returns the same example. */
         private void example(Client other) {
             if (example == null || other.client().compareTo(example.client()) < 0) {
                 example = other;

@@ -15,29 +15,25 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Names the applications that follow an item: all that report to this member, and those that others have named. May be used by any
- * thread.
- */
+/** Lists an item's subscribers: all that report to this member, and those in other members' summaries. Thread-safe. */
 public final class ItemClients {
 
-    /** Most applications of an answer. */
+    /** Maximum applications in a response. */
     public static final int MAX_CLIENTS = 1000;
 
     private final Store store;
     private final DeliveryReports reports;
 
-    /** Makes it. */
     public ItemClients(Store store, DeliveryReports reports) {
         this.store = store;
         this.reports = reports;
     }
 
     /**
-     * Names applications.
+     * Lists the subscribers of an item.
      *
-     * @param contains what the name of the client or of its application contains, whatever the case; empty for any
-     * @param version the version that they run with, 0 for none; null for any
+     * @param contains case-insensitive substring of the client or application name; empty for any
+     * @param version the version that they use, 0 for none; null for any
      * @param limit most of them wanted, 1 to {@value #MAX_CLIENTS}
      * @throws dev.roster.server.config.ConfigException.ItemNotFoundException if there is no such item
      */
@@ -53,7 +49,7 @@ public final class ItemClients {
                 .filter(one -> one.report().item().equals(item.name())).toList();
         Map<ClientName, Client> all = new HashMap<>();
         own.forEach(one -> all.put(one.all().client(), one.named()));
-        // One that has gone to another member is known to both for a while.
+        // A client that switched members is known to both for a while.
         others.forEach(other -> other.named().forEach(one -> all.merge(one.client(), one,
                 (first, second) -> first.reportedAt().isBefore(second.reportedAt()) ? second : first)));
         String text = contains.strip().toLowerCase(Locale.ROOT);
@@ -79,15 +75,15 @@ public final class ItemClients {
     }
 
     /**
-     * Applications that follow an item.
+     * The subscribers of an item.
      *
      * @param revision the store revision that this shows
      * @param item the item
      * @param version its current version
-     * @param clients how many follow it, whatever was asked for
-     * @param named those that were asked for: first those with errors, then by name
-     * @param profiles of each of them, as far as the items that it follows tell
-     * @param complete whether these are all that were asked for; other members name few of theirs
+     * @param clients the total number of subscribers, ignoring filters
+     * @param named the matching subscribers: those with errors first, then by name
+     * @param profiles each one's profiles, inferred from its subscriptions
+     * @param complete whether these are all matches; other members share only a sample of their clients
      */
     public record Named(long revision, ItemKey item, long version, int clients, List<Client> named,
             Map<ClientName, List<String>> profiles, boolean complete) {

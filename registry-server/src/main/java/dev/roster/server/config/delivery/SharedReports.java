@@ -25,21 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the other members what applications have reported to this one. {@link #tick} is to be called about once a second, by
- * one thread; it waits for the store. What could not be told is told by the next call.
+ * Shares summaries of this member's reports with the other members through the store. Call {@link #tick} about once a
+ * second from one thread; it blocks on the store. Failed writes are retried by the next call.
  */
 public final class SharedReports implements AutoCloseable {
 
-    /** How long what a member has told outlives it. */
+    /** How long a member's summaries outlive it. */
     static final Duration TTL = Duration.ofSeconds(10);
 
-    /** Most items of one round, which is one transaction. The others follow in the next. */
+    /** Maximum changed items per round, which is one transaction. The rest follow in the next. */
     static final int MAX_ITEMS_OF_A_ROUND = 200;
 
-    /** Most items of a round that are looked at because they have a gray release. */
+    /** Maximum items per round that are re-evaluated because they have a gray release. */
     static final int MAX_WATCHED_OF_A_ROUND = 200;
 
-    /** Most bytes of one round, half of what a command may have; a summary has a hundred kilobytes at worst. */
+    /** Maximum bytes per round, half the limit of a command; a summary has 100 KB at worst. */
     private static final int MAX_BYTES_OF_A_ROUND = 1024 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger(SharedReports.class);
@@ -54,11 +54,11 @@ public final class SharedReports implements AutoCloseable {
     private LeaseId lease = LeaseId.NONE;
 
     /**
-     * Makes it; nothing is told before the first {@link #tick}.
+     * Creates the job; nothing is written before the first {@link #tick}.
      *
      * @param self name of this member
-     * @param random draws the ids of leases
-     * @param alone whether there is no other member to tell
+     * @param random generates lease ids
+     * @param alone whether this is the only member
      */
     public SharedReports(Store store, DeliveryReports reports, String self, RandomGenerator random,
             BooleanSupplier alone, MeterRegistry meters) {
@@ -71,7 +71,7 @@ public final class SharedReports implements AutoCloseable {
                 .description("Transactions by which this member has told the others of reports").register(meters);
     }
 
-    /** Tells what has changed since the last call. */
+    /** Writes the summaries that have changed since the last call. */
     public void tick() {
         if (alone.getAsBoolean()) {
             return;
@@ -84,7 +84,7 @@ public final class SharedReports implements AutoCloseable {
         }
     }
 
-    /** Takes back what this member has told. */
+    /** Removes this member's summaries. */
     @Override
     public void close() {
         try {
@@ -106,7 +106,7 @@ public final class SharedReports implements AutoCloseable {
             done = true;
         } finally {
             if (!done) {
-                // What was written is not known, perhaps: all is told anew, with another lease. The old one ends by itself.
+                // The write's outcome may be unknown: rewrite everything under a new lease. The old one expires.
                 reports.markChanged(changed);
                 forget();
             }
@@ -156,7 +156,7 @@ public final class SharedReports implements AutoCloseable {
         });
     }
 
-    /** Keeps what was told; when that is gone, because the store was away for too long, all is told anew. */
+    /** Renews the lease. If it has expired during a store outage, all summaries are written again. */
     private void renew() {
         if (!lease.isNone() && !Outcome.await(store.keepAlive(Set.of(lease))).isEmpty()) {
             forget();

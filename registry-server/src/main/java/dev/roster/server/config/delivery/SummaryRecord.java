@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a summary is stored: its key, see the package's description, and its value. Version 1; a golden test guards the bytes. */
+/** Encodes summaries; keys are in the package documentation. Version 1; a golden test guards the bytes. */
 final class SummaryRecord {
     private static final int VERSION = 1;
     private static final String KEYS = "config/delivery/";
@@ -29,17 +29,17 @@ final class SummaryRecord {
         return Key.of(KEYS + item + '/' + member);
     }
 
-    /** Returns the range of what all members say of an item. */
+    /** Returns the range of all members' summaries of an item. */
     static KeyRange keys(ItemKey item) {
         return KeyRange.prefix(KEYS + item + '/');
     }
 
-    /** Returns the range of what all members say of all items of a namespace. */
+    /** Returns the range of all summaries in a namespace. */
     static KeyRange keys(NamespaceName namespace) {
         return KeyRange.prefix(KEYS + namespace + '/');
     }
 
-    /** Returns the range of what all members say of the items whose names begin with a prefix. */
+    /** Returns the range of the summaries of items whose names begin with a prefix. */
     static KeyRange keys(NamespaceName namespace, String prefix) {
         return KeyRange.prefix(KEYS + namespace + '/' + prefix);
     }
@@ -82,7 +82,7 @@ final class SummaryRecord {
         return read(item, stored, true);
     }
 
-    /** Reads a summary without the names, unless some of them have errors: for whoever reads thousands. */
+    /** Reads a summary for bulk scans: skips the client list unless a client has errors. */
     static DeliverySummary readCounts(ItemName item, KeyValue stored) {
         return read(item, stored, false);
     }

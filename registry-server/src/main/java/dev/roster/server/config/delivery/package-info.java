@@ -1,19 +1,19 @@
 /**
- * What has become of configuration in applications: which version each has fetched, which it runs with, and what did not fit.
+ * Delivery status of configuration: which version each application has fetched and applied, and with which errors.
  *
- * <p>Offers {@link dev.roster.server.config.delivery.DeliveryReports} to edges and to whoever decides by what applications
- * report, and {@link dev.roster.server.config.delivery.SharedReports} to whoever lets time pass. Knows no HTTP.
+ * <p>The API layers and gray releases use {@link dev.roster.server.config.delivery.DeliveryReports}; a background job
+ * drives {@link dev.roster.server.config.delivery.SharedReports}. No HTTP.
  *
- * <p>Reports come all the time from every application: a log entry for each would be 5,000 for a release that 5,000 take in.
- * So the member that gets a report keeps it in memory, within bounds and for a few minutes; what is lost with a member is
- * reported again. What all members need to know is one summary of each item and member, written once a second at most and
- * only if it has changed, many items by one transaction:
+ * <p>Every application reports continually, so replicating each report would cost 5,000 log entries for a release that
+ * 5,000 clients apply. Instead the receiving member keeps reports in bounded memory for a few minutes; clients resend
+ * what is lost with a member. Only one summary per item and member is replicated, at most once a second and only if it
+ * changed, batched into one transaction:
  * <ul>
- * <li>{@code config/delivery/<namespace>/<item>/<member>}: counts by version, and some applications, first those that are behind, with the
- * member's lease, so that it goes with the member
+ * <li>{@code config/delivery/<namespace>/<item>/<member>}: counts by version and a sample of clients, outdated ones
+ * first; attached to the member's lease, so it expires with the member
  * </ul>
- * So every member answers for the whole cluster from its own replica, and no call between members is needed. An application
- * that goes to another member is counted by both until its report to the first is too old.
+ * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
+ * switches members is counted twice until its report to the first one expires.
  */
 @NullMarked
 package dev.roster.server.config.delivery;

@@ -3,10 +3,10 @@ package dev.roster.server.config.effective;
 import dev.roster.server.argument.NamespaceName;
 import java.util.SortedSet;
 
-/** Knows from elsewhere with which versions of Spring Boot an application runs. May be called by any thread. */
+/** An external source of the Spring Boot versions that an application runs on. May be called from any thread. */
 @FunctionalInterface
 public interface ApplicationVersions {
 
-    /** Returns the versions that are known of instances of an application, empty if there are none. */
+    /** Returns the known versions of an application's instances, possibly none. */
     SortedSet<String> springBoot(NamespaceName namespace, String application);
 }

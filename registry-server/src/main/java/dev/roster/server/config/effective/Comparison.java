@@ -46,7 +46,7 @@ public record Comparison(long revision, List<Difference> differences, int same, 
         return new Comparison(revision, differences, same, complete).cutTo(EffectiveConfigs.MAX_PROPERTIES);
     }
 
-    /** Returns the same with the first differences only. */
+    /** Returns a copy limited to the first differences. */
     Comparison cutTo(int most) {
         int kept = Math.min(differences.size(), most);
         return new Comparison(revision, differences.subList(0, kept), same, complete && kept == differences.size());

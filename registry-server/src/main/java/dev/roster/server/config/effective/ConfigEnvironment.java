@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param version for each label the commit, or else the revision of the last change to the application's items
  * @param state changes when one of the sources does, and is the same on all members
- * @param sources the strongest first
+ * @param sources highest precedence first
  */
 public record ConfigEnvironment(String version, String state, List<Source> sources) {
 
@@ -20,8 +20,8 @@ public record ConfigEnvironment(String version, String state, List<Source> sourc
     /**
      * One document.
      *
-     * @param name unique in its environment. Clients take a source for that of a profile if the name has a hyphen and the profile
-     *     anywhere, so namespace and label are no part of it
+     * @param name unique in its environment. Omits namespace and label, because clients treat a source as
+     *     profile-specific if its name contains a hyphen and the profile anywhere
      * @param values in the order of the document, with secrets in the clear and placeholders as written
      */
     public record Source(String name, Map<String, TypedValue> values) {}

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configuration as Spring Cloud Config server reads a repository. May be used by any thread; shows this member's replica. */
+/** Reads configuration as Spring Cloud Config server reads a repository. Thread-safe; uses the local replica. */
 public final class ConfigEnvironments {
 
     private static final String CIPHER = "{cipher}";
@@ -43,18 +43,18 @@ public final class ConfigEnvironments {
     private final Labels labels;
     private final @Nullable Decryption decryption;
 
-    /** Opens the values that a Config server has encrypted. */
+    /** Decrypts values that a Config server has encrypted. */
     @FunctionalInterface
     public interface Decryption {
 
-        /** Returns what the text behind {@code {cipher}} says, empty if the key does not fit. */
+        /** Decrypts the text after {@code {cipher}}; empty if the key does not match. */
         Optional<String> decrypt(String text);
     }
 
     /**
-     * Makes it.
+     * Creates the reader.
      *
-     * @param effective shares the documents that it has read
+     * @param effective shares its cache of parsed documents
      * @param decryption null leaves Config server's encrypted values to the clients
      */
     public ConfigEnvironments(Store store, EffectiveConfigs effective, ConfigSecrets secrets, Labels labels,
@@ -66,7 +66,7 @@ public final class ConfigEnvironments {
         this.decryption = decryption;
     }
 
-    /** Waits until the replica has every acknowledged change, and tells whether that was so in time. */
+    /** Waits until the replica has every acknowledged change; returns false on timeout or failure. */
     public boolean catchUp(Duration patience) throws InterruptedException {
         try {
             store.linearizableView().get(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -76,7 +76,7 @@ public final class ConfigEnvironments {
         }
     }
 
-    /** Begins to read at the present revision; empty if a label stands for no namespace. */
+    /** Starts reading at the current revision; empty if a label maps to no namespace. */
     public Optional<Reading> open(Caller caller, EnvironmentQuery query) {
         ReadView view = store.view();
         SequencedMap<String, ConfigFiles> byLabel = new LinkedHashMap<>();
@@ -92,11 +92,11 @@ public final class ConfigEnvironments {
         return Optional.of(new Reading(query, byLabel, view.revision().value()));
     }
 
-    /** Reads for one answer, at one revision. It refuses a caller who may not read an item or a secret that is needed. For one thread. */
+    /** Reads one response at one revision; denies a caller who may not read a needed item or secret. One thread. */
     public final class Reading {
         private final EnvironmentQuery query;
 
-        /** The strongest first. */
+        /** Highest precedence first. */
         private final SequencedMap<String, ConfigFiles> byLabel;
         private final long revision;
         private final Map<ItemKey, SpringDocuments> opened = new HashMap<>();
@@ -133,7 +133,7 @@ public final class ConfigEnvironments {
                     .findFirst();
         }
 
-        /** Returns what everything depends on that was read so far. */
+        /** Returns the dependencies of everything read so far. */
         public Basis basis() {
             Map<String, Footprint> footprints = new HashMap<>();
             byLabel.forEach((label, files) -> footprints.put(label, files.footprint()));
@@ -182,13 +182,13 @@ public final class ConfigEnvironments {
         }
     }
 
-    /** What an answer was made of, so that it can be given again without reading anything. May be used by any thread. */
+    /** The dependencies of a response, used to validate a cached copy without reading documents. Thread-safe. */
     public final class Basis {
         private static final int ITEM_BYTES = 300;
 
         private final Map<String, Footprint> byLabel;
 
-        /** Some revision at which the answer was right. */
+        /** A revision at which the response was valid. */
         private volatile long checked;
 
         private Basis(Map<String, Footprint> byLabel, long revision) {
@@ -196,7 +196,7 @@ public final class ConfigEnvironments {
             this.checked = revision;
         }
 
-        /** Tells whether a caller would get the same answer now. */
+        /** Returns whether the response is still valid and the caller may see it. */
         public boolean holdsFor(Caller caller) {
             ReadView view = store.view();
             if (view.revision().value() != checked) {
@@ -209,12 +209,12 @@ public final class ConfigEnvironments {
             return byLabel.values().stream().allMatch(footprint -> footprint.allows(caller));
         }
 
-        /** Tells whether secrets were decrypted for the answer. */
+        /** Returns whether the response contains decrypted secrets. */
         public boolean showsSecrets() {
             return byLabel.values().stream().anyMatch(Footprint::showsSecrets);
         }
 
-        /** Returns about how much memory this takes. */
+        /** Returns the approximate memory use. */
         public int bytes() {
             return ITEM_BYTES * byLabel.values().stream().mapToInt(footprint -> 1 + footprint.tried().size()).sum();
         }

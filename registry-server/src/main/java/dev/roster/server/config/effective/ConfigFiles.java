@@ -32,14 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace at one revision as the files that Spring Cloud Config server would see, for one caller and one answer.
+ * Presents a namespace at one revision as the files Spring Cloud Config server would see, for one caller and response.
  *
- * <p>A namespace that follows Git has the files of its commit. In any other, {@code conf/orders.yml} is the item {@code conf.orders.yml},
- * or else {@code conf.orders} if that is YAML. Gray releases do not count: these clients would never hear that one was aborted.
+ * <p>A Git-backed namespace has the files of its commit. In any other, {@code conf/orders.yml} is the item
+ * {@code conf.orders.yml}, or else {@code conf.orders} if that is YAML. Gray releases are ignored, because these
+ * clients would never learn that one was aborted.
  */
 final class ConfigFiles implements FileSearch.Tree {
 
-    /** Most memory that the documents of one answer take, in bytes as {@link ReadDocuments#weight} counts them. */
+    /** Maximum memory for the documents of one response, in bytes as counted by {@link ReadDocuments#weight}. */
     private static final int MAX_WEIGHT = 32 * 1024 * 1024;
 
     private static final List<String> GIT_EXTENSIONS = List.of(".yaml", ".yml", ".properties");
@@ -56,9 +57,9 @@ final class ConfigFiles implements FileSearch.Tree {
     private int weight;
 
     /**
-     * All that an answer depends on.
+     * Everything that a response depends on.
      *
-     * @param layout what decides which item a path leads to
+     * @param layout the settings that map paths to items
      * @param tried the revision of each item that was looked for, 0 if it did not exist
      * @param read the items that the caller had to be allowed to read
      * @param showsSecrets whether the caller had to be allowed to read secrets
@@ -90,7 +91,7 @@ final class ConfigFiles implements FileSearch.Tree {
         this.documents = documents;
     }
 
-    /** Refuses a namespace that has nothing until its first commit: with an empty answer, applications would start on their defaults. */
+    /** Fails while a namespace awaits its first commit: an empty response would start applications on defaults. */
     static void requireFetched(ReadView store, NamespaceName namespace, Caller caller) {
         GitTree.whyMissing(store, namespace).ifPresent(why -> {
             caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
@@ -99,7 +100,7 @@ final class ConfigFiles implements FileSearch.Tree {
         });
     }
 
-    /** Returns the documents that count for an application, the strongest first, with their secrets encrypted. */
+    /** Returns an application's active documents, highest precedence first, with their secrets encrypted. */
     List<Taken> search(EnvironmentQuery query, String label) {
         try {
             return new FileSearch(this, folders(query, label), query.fileNames(), query.profiles()).run();
@@ -109,7 +110,7 @@ final class ConfigFiles implements FileSearch.Tree {
         }
     }
 
-    /** Returns a file, or its form for a profile. Unlike with properties, the first folder and the first profile win. */
+    /** Returns a file or its profile-specific variant. Unlike with properties, the first folder and profile win. */
     Optional<Release> findResource(EnvironmentQuery query, String label, String path) {
         String stem = stem(path);
         List<String> forms = Stream.concat(query.profiles().stream()
@@ -127,13 +128,13 @@ final class ConfigFiles implements FileSearch.Tree {
         return Objects.requireNonNull(found.get(path), path);
     }
 
-    /** Refuses a caller who may not read the secrets of an item. */
+    /** Denies a caller who may not read the secrets of an item. */
     void requireSecrets(Release release) {
         caller.requireSecrets(namespace, "item " + release.item());
         showsSecrets = true;
     }
 
-    /** Returns the commit, or else the revision of the last change to an item that was looked for, deletions included. */
+    /** Returns the commit, or else the revision of the last change or deletion of an item that was looked up. */
     String version() {
         return git != null
                 ? git.commit()
@@ -185,7 +186,7 @@ final class ConfigFiles implements FileSearch.Tree {
                 : SearchFolders.of(git.searchPaths(), git::folders, query, label.isEmpty() ? git.branch() : label);
     }
 
-    /** A file that was left out for lack of rights would not be seen to be missing. */
+    /** Denies access instead of skipping the file, since the client would not notice that it is missing. */
     private String take(String path, ItemKey item) {
         caller.require(Role.READER, item.place());
         if (!found.containsKey(path)) {

@@ -28,41 +28,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the current versions of all items. May be used by any thread; shows this member's replica.
+ * Searches the current versions of all items. Thread-safe; uses the local replica.
  *
- * <p>There is no index: a search reads documents. One page reads at most {@link #MAX_CHARACTERS} characters, and one item, so
- * a search over much takes several pages, some of which may find nothing.
+ * <p>There is no index: a search scans documents. A page scans at most {@link #MAX_CHARACTERS} characters plus one
+ * item, so a large search takes several pages, some of which may be empty.
  */
 public final class ConfigSearch {
 
-    /** Longest line or value that is told. */
+    /** Maximum length of a line or value in a hit. */
     public static final int MAX_LINE_CHARACTERS = 200;
 
-    /** Most characters of documents that one page reads, beyond its first item. A tenth of a second or so. */
+    /** Maximum characters scanned per page, beyond its first item: about a tenth of a second. */
     static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Most items that one page looks at. */
+    /** Maximum items scanned per page. */
     static final int MAX_ITEMS = 5_000;
 
     /** About how many characters are scanned in the time that it takes to parse one. */
     private static final int PARSING_COST = 8;
 
-    /** What a path and a value have of their document as it is; numbers may be places in a list. */
+    /** Words of a path or value that appear literally in the document; excludes list indexes, which do not. */
     private static final Pattern WORD = Pattern.compile("(?<![\\[0-9])[a-z0-9]++(?!])");
 
     private final Store store;
 
-    /** Makes it. */
     public ConfigSearch(Store store) {
         this.store = store;
     }
 
     /**
-     * Searches.
+     * Returns one page of hits.
      *
      * @param limit most hits wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public SearchPage search(Caller caller, SearchQuery query, int limit, @Nullable Position from) {
         ReadView stored = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
@@ -93,11 +93,11 @@ public final class ConfigSearch {
     }
 
     /**
-     * Shows every property whose path or value has a text, and such lines of documents without properties. Only documents that have all
-     * words of the text are parsed. It reads as much as a page does, and stops between two items.
+     * Finds the properties whose path or value contains a text, or the lines of documents without properties. Parses
+     * only documents that contain all words of the text. Scans as much as one page, and stops between items.
      *
      * @param namespace where to search, null for everywhere
-     * @param text in lower case; with {@code *} it is also taken for a path, as in {@link SearchQuery}
+     * @param text in lower case; with {@code *} it is also treated as a path pattern, as in {@link SearchQuery}
      * @param from the item to begin with, null for the first
      */
     public static Scan scan(ConfigView view, Caller caller, @Nullable NamespaceName namespace, String text,
@@ -128,7 +128,7 @@ public final class ConfigSearch {
         return new Scan(items.size(), null);
     }
 
-    /** Nobody searches within secrets: what is found would tell what they say, and so does what is not found. */
+    /** Secrets are masked before searching, since both hits and misses would leak their content. */
     private static Release masked(Release stored) {
         return new Release(stored.item(), stored.entry(), SecretText.mask(stored.content()));
     }
@@ -186,7 +186,7 @@ public final class ConfigSearch {
         return text.length() <= MAX_LINE_CHARACTERS ? text : text.substring(0, MAX_LINE_CHARACTERS - 1) + "…";
     }
 
-    /** A beginning of paths of properties, in which {@code *} stands for one part: {@code spring.*.url}, {@code servers[*].name}. */
+    /** A property path prefix in which {@code *} matches one segment: {@code spring.*.url}, {@code servers[*].name}. */
     record PathPattern(Pattern pattern) {
 
         static PathPattern of(String path) {
@@ -198,14 +198,14 @@ public final class ConfigSearch {
             return new PathPattern(Pattern.compile(regex + "(?:[.\\[].*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL));
         }
 
-        /** Tells whether a path is the one that is meant, or below it. */
+        /** Returns whether a path matches the pattern or is below a match. */
         boolean matches(String path) {
             return pattern.matcher(path).matches();
         }
     }
 
     /**
-     * How far a scan has got.
+     * The progress of a scan.
      *
      * @param items how many documents it has read
      * @param next where to go on, null if none is left
@@ -213,7 +213,7 @@ public final class ConfigSearch {
     public record Scan(int items, @Nullable Position next) {}
 
     /**
-     * Some of what a search finds, at one revision.
+     * A page of search hits at one revision.
      *
      * @param revision the store revision that this shows
      * @param hits in the order of namespaces, items and lines
@@ -225,7 +225,7 @@ public final class ConfigSearch {
         }
 
         /**
-         * Something that was found.
+         * A matching line or property.
          *
          * @param item the item
          * @param version its current version
@@ -238,11 +238,11 @@ public final class ConfigSearch {
                 @Nullable String value) {}
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param item the item to go on with
-         * @param skip how many of its hits were told already
+         * @param skip how many of its hits were already returned
          */
         public record Position(long revision, ItemKey item, int skip) {}
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision the store revision that this shows
  * @param items every item that the application asks for, whether or not it exists; later ones win
- * @param documents those documents of the items that do not count, or that only the application can decide on
+ * @param documents documents that are inactive, or whose activation only the application can decide
  * @param properties what it ends up with, ordered by name
  * @param complete whether these are all of them
  */
@@ -26,7 +26,7 @@ public record EffectiveConfig(long revision, List<Source> items, List<Conditiona
      *
      * @param item its name
      * @param version its version, null if it does not exist
-     * @param gray whether a gray release gives that version to the instance that is asked for; otherwise it is the current one
+     * @param gray whether a gray release gives the requested instance that version instead of the current one
      */
     public record Source(ItemName item, @Nullable Long version, boolean gray) {}
 
@@ -35,8 +35,8 @@ public record EffectiveConfig(long revision, List<Source> items, List<Conditiona
      *
      * @param name its name
      * @param chosen the value that wins, with its origin
-     * @param overridden what it wins over, the nearest first
-     * @param open names of placeholders that the value leads to and only the application can resolve
+     * @param overridden the values that it overrides, highest precedence first
+     * @param open placeholders in the value, direct or indirect, that only the application can resolve
      */
     public record EffectiveProperty(String name, Origin chosen, List<Origin> overridden, List<String> open) {
         public EffectiveProperty {
@@ -51,22 +51,23 @@ public record EffectiveConfig(long revision, List<Source> items, List<Conditiona
      * @param value the value as text
      * @param item the item
      * @param version the version of the item
-     * @param gray whether that version is one of a gray release, which has its number; otherwise it is, or was, for everybody
+     * @param gray whether that version was staged by a gray release
      * @param line line of its key, from 1
      * @param column column of its key, from 1
      */
     public record Origin(String value, ItemName item, long version, boolean gray, int line, int column) {}
 
     /**
-     * A document of an item that does not count for an application, or that only the application can decide on.
+     * A document that is inactive for an application, or whose activation only the application can decide.
      *
      * @param item name of the item
      * @param version the version of the item
      * @param number which document of the item, from 1
      * @param line where its condition is, or what is wrong with it, from 1
      * @param column column of that, from 1
-     * @param active whether it counts here: as for an application whose environment has nothing else
-     * @param open what only the application knows and this depends on: {@code ${name}} for a placeholder, or a cloud platform
+     * @param active whether it is active, assuming the application has no other property sources
+     * @param open its dependencies that only the application knows: {@code ${name}} for a placeholder, or a cloud
+     *     platform
      * @param problem why the application does not start with it, null if it does
      * @param expected what would be right there, null if nothing is wrong
      */

@@ -38,54 +38,52 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which properties an application, or one instance of it, ends up with, and how two such sets differ. May be used by any thread; shows this
- * member's replica.
+ * Computes the effective properties of an application or one of its instances, and compares two such sets. Thread-safe;
+ * uses the local replica.
  *
- * <p>Later items win over earlier ones, later documents of an item over earlier ones. What the documents say, and which of them
- * count, is decided by Spring Boot itself (package {@code config.spring}). TOML, XML and text do not count: the starter makes no
- * properties of them.
+ * <p>Later items override earlier ones, as do later documents within an item. Spring Boot itself parses the documents
+ * and decides which are active (package {@code config.spring}). TOML, XML and text are ignored, as in the starter.
  *
- * <p>Secrets come decrypted to callers who may read them and do not ask for another form, and encrypted to all others: an edge
- * has to mask them. So a secret
- * that was written again is a difference to those who may not read it, whatever it says.
+ * <p>Secrets are decrypted for callers who may read them and ask for no other form. All others get them encrypted, and
+ * the API layer must mask them. To those callers a rewritten secret shows as a difference even if it is unchanged.
  */
 public final class EffectiveConfigs {
 
-    /** Most properties of an answer. */
+    /** Maximum properties in a response. */
     public static final int MAX_PROPERTIES = 20_000;
 
-    /** Most characters of the values of an answer. */
+    /** Maximum total characters of the values in a response. */
     static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Most values that are gathered for an answer, those that others win over included. */
+    /** Maximum values collected for a response, including overridden ones. */
     static final int MAX_VALUES = 200_000;
 
-    /** Longest document that is compared before it is published: that is asked for while somebody types. */
+    /** Maximum length of a draft to compare. Low, because the comparison is requested while the user types. */
     private static final int MAX_DRAFT_CHARACTERS = 256 * 1024;
 
-    /** Most differences that are told of it. */
+    /** Maximum differences returned for a draft. */
     private static final int MAX_DRAFT_DIFFERENCES = 100;
 
-    /** Memory for documents that were read, in bytes. */
+    /** Size of the cache of parsed documents, in bytes. */
     private static final int MAX_KEPT_BYTES = 32 * 1024 * 1024;
 
     private final ReadDocuments documents = new ReadDocuments(MAX_KEPT_BYTES);
     private final Store store;
     private final @Nullable ConfigSecrets secrets;
 
-    /** Makes one that decrypts no secrets for anybody. */
+    /** Creates an instance that never decrypts secrets. */
     public EffectiveConfigs(Store store) {
         this.store = store;
         this.secrets = null;
     }
 
-    /** Makes one that decrypts secrets for those who may read them. */
+    /** Creates an instance that decrypts secrets for callers who may read them. */
     public EffectiveConfigs(Store store, ConfigSecrets secrets) {
         this.store = store;
         this.secrets = secrets;
     }
 
-    /** Returns the version of Spring Boot by whose rules this is decided. */
+    /** Returns the Spring Boot version whose rules are applied. */
     public static String springBoot() {
         return SpringStart.version();
     }
@@ -95,7 +93,8 @@ public final class EffectiveConfigs {
      *
      * @param prefix what names of properties must begin with, possibly empty
      * @param wanted how secrets are asked for; null for decrypted if the caller may read them, and encrypted otherwise
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if they are asked for in the clear and the caller may not read them
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if they are asked for in the clear and the
+     *     caller may not read them
      */
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted) {
         requireAll(caller, target);
@@ -103,10 +102,9 @@ public final class EffectiveConfigs {
     }
 
     /**
-     * Returns how the configuration of one application differs from that of another, or of the same one elsewhere, or of another
-     * instance of it.
+     * Compares the effective configuration of two targets: different applications, namespaces, profiles or instances.
      *
-     * @param wanted how secrets are asked for, as above; of either namespace by itself
+     * @param wanted as above; evaluated separately for each namespace
      */
     public Comparison compare(Caller caller, Target from, Target to, @Nullable SecretForm wanted) {
         requireAll(caller, from);
@@ -117,9 +115,9 @@ public final class EffectiveConfigs {
     }
 
     /**
-     * Returns how what an application has with the client of Spring Cloud Config differs from what one has with the starter.
+     * Compares what an application gets through the Spring Cloud Config client with what it gets through the starter.
      *
-     * @param from has that client, so no gray release reaches it
+     * @param from uses the Config client, so gray releases do not reach it
      * @param wanted how secrets are asked for, as above
      */
     public Comparison compareClients(Caller caller, Target from, Target to, @Nullable SecretForm wanted) {
@@ -130,8 +128,8 @@ public final class EffectiveConfigs {
     }
 
     /**
-     * Returns how the properties of one version of an item differ from those of another, or of another item. So it shows what
-     * a rollback would take effect on.
+     * Compares the properties of two versions, of the same item or of different ones. This shows, for example, what a
+     * rollback would change.
      *
      * @param from the first item
      * @param fromVersion its version, null for the current one
@@ -155,8 +153,8 @@ public final class EffectiveConfigs {
     }
 
     /**
-     * Returns how the properties of a document that is not published differ from those of the current version, if there is one. Its
-     * values are of version 0. No secret is decrypted, so none can be guessed by this; those in the clear are masked.
+     * Compares a draft's properties with those of the current version, if any. Draft values have version 0. Decrypts
+     * nothing, so it cannot be used to guess secrets; plaintext secrets are masked.
      *
      * @return empty if either is too long, or neither has properties
      */
@@ -185,18 +183,18 @@ public final class EffectiveConfigs {
         return documents;
     }
 
-    /** It has no hash, so what is read of it is not kept. */
+    /** Has no hash, so its parsed form is not cached. */
     private static Release unpublished(ItemKey item, DocumentFormat format, String content) {
         return new Release(item, new ReleaseEntry(0, Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),
                 content);
     }
 
-    /** What is left out would not be seen to be missing: it is all or nothing. */
+    /** Requires access to all items, since the caller would not notice that some are left out. */
     private static void requireAll(Caller caller, Target target) {
         target.items().forEach(item -> caller.require(Role.READER, new ItemKey(target.namespace(), item).place()));
     }
 
-    /** Masks are put on by the edge, so that what was written again can be told from what is the same. */
+    /** The API layer masks secrets later, so that a rewritten secret can be told from an unchanged one. */
     private static SecretForm form(Caller caller, NamespaceName namespace, @Nullable SecretForm wanted) {
         return ConfigSecrets.form(caller, namespace, wanted) == SecretForm.PLAIN ? SecretForm.PLAIN : SecretForm.CIPHER;
     }
@@ -243,7 +241,7 @@ public final class EffectiveConfigs {
                 left.complete() && right.complete());
     }
 
-    /** Returns what an application has, by the names that the other one has for the same properties. */
+    /** Returns the winning values, keyed by the other configuration's spelling of each property name. */
     private static Map<String, Origin> chosen(EffectiveConfig config, EffectiveConfig other) {
         Map<String, String> names = new HashMap<>();
         other.properties().forEach(property -> names.put(SpringName.of(property.name()).identity(), property.name()));
@@ -253,7 +251,7 @@ public final class EffectiveConfigs {
         return chosen;
     }
 
-    /** Returns all properties of a version. What several documents say of one is told apart by their numbers. */
+    /** Returns all properties of a version. Those of later documents get the document number as a suffix. */
     private static Map<String, Origin> all(Release release, DocumentProperties read) {
         Map<String, Origin> all = new TreeMap<>();
         for (DocumentProperty property : read.properties()) {
@@ -265,7 +263,7 @@ public final class EffectiveConfigs {
         return all;
     }
 
-    /** Returns what an application has of a version; of TOML, which it does not read, what the document says. */
+    /** Returns a version's properties as Spring Boot reads them; TOML, which it does not read, is parsed directly. */
     private DocumentProperties properties(Release release) {
         if (release.entry().format() == DocumentFormat.TOML) {
             return DocumentProperties.read(release.entry().format(), release.content());

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what an application has from its items, later ones of which win. For one thread, and one answer. */
+/** Merges an application's items, later ones overriding earlier ones. Not thread-safe; used for one response. */
 final class EffectiveReading {
     private final List<Release> owners = new ArrayList<>();
     private final List<SpringDocument> documents = new ArrayList<>();
@@ -32,7 +32,7 @@ final class EffectiveReading {
     private boolean complete = true;
     private @Nullable Map<String, String> latest;
 
-    /** Adds an item with what Spring Boot makes of it. */
+    /** Adds an item with its documents as parsed by Spring Boot. */
     void add(Release release, SpringDocuments read) {
         complete &= read.complete();
         DocumentError flaw = read.flaw();
@@ -46,7 +46,7 @@ final class EffectiveReading {
     }
 
     /**
-     * Decides which documents count and which values win.
+     * Determines the active documents and the winning values.
      *
      * @param prefix what names of properties must begin with, possibly empty
      */
@@ -57,7 +57,7 @@ final class EffectiveReading {
     }
 
     /**
-     * Decides which values win among documents that count, later ones over earlier ones.
+     * Determines the winning values among active documents; later documents override earlier ones.
      *
      * @param from the item of each document
      */
@@ -69,7 +69,7 @@ final class EffectiveReading {
         Map<String, List<Named>> hidden = new TreeMap<>();
         int count = 0;
         for (int i = 0; i < active.size(); i++) {
-            // Of two ways to write a name in one document, the first wins.
+            // If one document spells a name in two ways, the first wins.
             for (SpringName name : active.get(i).names().reversed()) {
                 if (!name.isCondition() && name.path().startsWith(wanted)) {
                     if (++count > EffectiveConfigs.MAX_VALUES) {
@@ -134,7 +134,7 @@ final class EffectiveReading {
                 flaw == null ? null : flaw.expected());
     }
 
-    /** Returns as many properties as an answer may have. */
+    /** Returns as many properties as fit into a response. */
     private List<EffectiveProperty> bounded(Map<String, List<Origin>> values, List<SpringDocument> active) {
         Placeholders placeholders = new Placeholders(name -> latest(active).get(name));
         List<EffectiveProperty> properties = new ArrayList<>();
@@ -151,7 +151,7 @@ final class EffectiveReading {
         return properties;
     }
 
-    /** Returns the value of each property, whatever is asked for; few answers need it. */
+    /** Returns the values of all properties, regardless of the prefix. Lazy, since few responses need them. */
     private Map<String, String> latest(List<SpringDocument> active) {
         Map<String, String> known = latest;
         if (known == null) {

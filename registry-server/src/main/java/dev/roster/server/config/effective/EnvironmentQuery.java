@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a client of Spring Cloud Config asks for. In each list, later ones win.
+ * A request of a Spring Cloud Config client. In each list, later entries take precedence.
  *
  * @param applications 1 to {@value #MAX_APPLICATIONS} names
  * @param profiles 1 to {@value Target#MAX_PROFILES}; {@code default} stands for none
@@ -21,7 +21,7 @@ public record EnvironmentQuery(List<String> applications, List<String> profiles,
     private static final Pattern PROFILE = Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{N}._+@-]{0,62}[\\p{L}\\p{N}])?");
     private static final Pattern LABEL = Pattern.compile("[^\\p{Cntrl}*#?{}]{0,255}");
 
-    /** Refuses other forms with {@link InvalidArgumentException}. */
+    /** Rejects invalid names and list sizes with {@link InvalidArgumentException}. */
     public EnvironmentQuery {
         applications = checked("application", applications, MAX_APPLICATIONS, APPLICATION,
                 "1 to 128 letters, digits, blanks and ._+@:/-");

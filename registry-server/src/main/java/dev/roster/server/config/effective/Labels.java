@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which namespace a label of Spring Cloud Config stands for. It is never simply the one of that name: {@code develop} may be another team's.
+ * Maps Spring Cloud Config labels to namespaces. A label never maps to a namespace just by its name: {@code develop}
+ * may be another team's.
  *
  * @param home the namespace of clients that name no label
  * @param named namespaces by label, as the operator has set them
@@ -17,7 +18,7 @@ public record Labels(NamespaceName home, Map<String, NamespaceName> named) {
 
     private static final Set<String> USUAL = Set.of("main", "master");
 
-    /** As Git abbreviates. */
+    /** The length of an abbreviated commit id in Git. */
     private static final int SHORTEST_COMMIT = 7;
 
     public Labels {

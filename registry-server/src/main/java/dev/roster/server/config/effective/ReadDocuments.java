@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads documents, and keeps what it has read of those that were asked for last: every instance of an application asks for the
- * same ones, and parsing them would be most of the work. Documents are told apart by format and hash, whatever item they are
- * of. One whose content is not what its hash says has secrets in the clear, and is not kept. May be used by any thread.
+ * An LRU cache of parsed documents: all instances of an application request the same ones, and parsing would dominate
+ * the work. Keyed by format and hash, independent of the item. Content that does not match its hash has plaintext
+ * secrets and is not cached. Thread-safe.
  */
 final class ReadDocuments {
 
@@ -31,9 +31,9 @@ final class ReadDocuments {
     private record Document(DocumentFormat format, String hash) {}
 
     /**
-     * Makes it, with nothing kept.
+     * Creates an empty cache.
      *
-     * @param maxWeight most memory for what is kept, in bytes as {@link #weight} counts them
+     * @param maxWeight its capacity, in bytes as counted by {@link #weight}
      */
     ReadDocuments(int maxWeight) {
         this.maxWeight = maxWeight;
@@ -75,7 +75,7 @@ final class ReadDocuments {
         }
     }
 
-    /** Returns about how much memory something takes. */
+    /** Returns the approximate memory use of parsed documents. */
     static int weight(SpringDocuments read) {
         return read.documents().stream().flatMap(document -> document.properties().values().stream())
                 .mapToInt(property -> PROPERTY_BYTES + 2 * property.path().length() + property.value().length())

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 /** The folders of a repository in which Spring Cloud Config server looks for the files of an application. */
 final class SearchFolders {
 
-    /** Most search paths with a star, once names are filled in: each is compared with every folder. */
+    /** Maximum wildcard search paths after substitution; each is matched against every folder. */
     private static final int MAX_PATTERNS = 100;
 
     private SearchFolders() {}
 
     /**
-     * Returns the folders, each once and with a slash at its end. The top is the first, and is empty.
+     * Returns the distinct folders, each with a trailing slash. The root comes first, as an empty string.
      *
      * @param existing gives the folders that hold a file, in order
      */

@@ -8,14 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is searched for. At least one of text, path and labels is given; with text and path, properties of that path whose value
- * has the text. With labels alone, items, each by its first line.
+ * A search query with at least one of text, path and labels. Text with path matches properties at that path whose value
+ * contains the text. Labels alone match items, each shown by its first line.
  *
  * @param namespace where to search, null for everywhere
- * @param text what a line of a document, or the value of a property, must contain, upper and lower case being the same; null
- *     for anything
- * @param path what the path of a property must begin with; {@code *} stands for one part of it; null for lines of documents
- * @param labels what is said of the item, each with this value; empty for any item
+ * @param text case-insensitive substring of a line or property value; null for anything
+ * @param path prefix of the property path, where {@code *} matches one segment; null to search lines
+ * @param labels labels that the item must have; empty for any item
  */
 public record SearchQuery(@Nullable NamespaceName namespace, @Nullable String text, @Nullable String path,
         Map<String, String> labels) {
@@ -28,7 +27,7 @@ public record SearchQuery(@Nullable NamespaceName namespace, @Nullable String te
         this(namespace, text, path, Map.of());
     }
 
-    /** Refuses a query for nothing, or too much, with {@link InvalidArgumentException}. */
+    /** Rejects an empty or oversized query with {@link InvalidArgumentException}. */
     public SearchQuery {
         check("text", text);
         check("path", path);
@@ -49,17 +48,17 @@ public record SearchQuery(@Nullable NamespaceName namespace, @Nullable String te
         }
     }
 
-    /** Tells whether what is said of an item has all labels that are searched for. */
+    /** Returns whether an item has all labels of the query. */
     boolean inDetails(ItemDetails details) {
         return details.labels().entrySet().containsAll(labels.entrySet());
     }
 
-    /** Tells whether items are searched for, and nothing in them. */
+    /** Returns whether the query matches whole items and not their content. */
     boolean isForItems() {
         return text == null && path == null;
     }
 
-    /** Tells whether a text has the one that is searched for. */
+    /** Returns whether a string contains the search text. */
     boolean inText(String candidate) {
         return text == null || candidate.toLowerCase(Locale.ROOT).contains(text);
     }

@@ -13,30 +13,30 @@ import java.util.regex.Pattern;
  * An application whose configuration is asked for.
  *
  * @param namespace where its configuration is
- * @param application its name, as {@code spring.application.name} says it
+ * @param application its {@code spring.application.name}
  * @param profiles its active profiles in their order, each once, at most {@value #MAX_PROFILES}
- * @param client which of its instances, by which gray releases choose; {@link GrayClient#UNKNOWN} for what most have
+ * @param client the instance, for gray release selection; {@link GrayClient#UNKNOWN} for the non-gray versions
  */
 public record Target(NamespaceName namespace, String application, List<String> profiles, GrayClient client) {
 
-    /** Most profiles: each is two more items. */
+    /** Maximum profiles; each adds two items. */
     public static final int MAX_PROFILES = 20;
 
     /** Name of the item that all applications share. */
     private static final String SHARED = "application";
 
-    /** The profile that Spring takes to be there when none is active. */
+    /** Spring's profile when none is active. */
     private static final String DEFAULT_PROFILE = "default";
 
     private static final Pattern ITEM = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
     private static final Pattern PROFILE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,62}[A-Za-z0-9])?");
 
-    /** Names an application, but none of its instances. */
+    /** Creates a target for no particular instance. */
     public Target(NamespaceName namespace, String application, List<String> profiles) {
         this(namespace, application, profiles, GrayClient.UNKNOWN);
     }
 
-    /** Refuses what cannot be part of the name of an item with {@link InvalidArgumentException}. */
+    /** Rejects names that cannot be part of an item name with {@link InvalidArgumentException}. */
     public Target {
         if (!isItemName(application)) {
             throw new InvalidArgumentException("application", application,
@@ -55,12 +55,12 @@ public record Target(NamespaceName namespace, String application, List<String> p
         profiles = List.copyOf(new LinkedHashSet<>(profiles));
     }
 
-    /** Returns the profiles that count. Without an active profile there is one all the same. */
+    /** Returns the active profiles, or the default profile if there are none. */
     List<String> acceptedProfiles() {
         return profiles.isEmpty() ? List.of(DEFAULT_PROFILE) : profiles;
     }
 
-    /** Returns the items that the application takes, the later of which win. */
+    /** Returns the items that the application loads; later ones take precedence. */
     List<ItemName> items() {
         LinkedHashSet<String> names = new LinkedHashSet<>();
         for (String base : List.of(SHARED, application)) {

@@ -1,10 +1,11 @@
 /**
- * What configuration means to an application: the properties that it ends up with, each with where it comes from, how two
- * such sets differ, and where a text or a property is.
+ * Effective configuration: the properties that an application ends up with and their origins, comparisons between two
+ * such sets, and search for texts and properties.
  *
- * <p>Offers {@link dev.roster.server.config.effective.EffectiveConfigs}, which takes items as the starter does,
- * {@link dev.roster.server.config.effective.ConfigEnvironments}, which takes them as Spring Cloud Config server does, and
- * {@link dev.roster.server.config.effective.ConfigSearch}. Reads only, at one revision for each answer. Knows no HTTP.
+ * <p>{@link dev.roster.server.config.effective.EffectiveConfigs} resolves items as the starter does,
+ * {@link dev.roster.server.config.effective.ConfigEnvironments} as Spring Cloud Config server does, and
+ * {@link dev.roster.server.config.effective.ConfigSearch} searches them. Read-only, at one revision per response. No
+ * HTTP.
  */
 @NullMarked
 package dev.roster.server.config.effective;

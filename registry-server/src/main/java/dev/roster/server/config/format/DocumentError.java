@@ -1,16 +1,16 @@
 package dev.roster.server.config.format;
 
 /**
- * The first thing that is wrong with a document.
+ * An error in a document, with its position.
  *
  * @param line line of the place, from 1
  * @param column column within the line, from 1, counted in code points
- * @param problem what is wrong, for a person
+ * @param problem a human-readable description
  * @param expected what would be accepted there
  */
 public record DocumentError(int line, int column, String problem, String expected) {
 
-    /** Returns the flaw at an offset of a text, in characters. Lines end with LF, CR LF or CR. */
+    /** Returns an error at a character offset of a text. Lines end with LF, CR LF or CR. */
     public static DocumentError at(String text, int offset, String problem, String expected) {
         int end = Math.min(offset, text.length());
         int line = 1;

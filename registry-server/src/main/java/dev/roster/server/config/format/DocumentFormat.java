@@ -3,11 +3,11 @@ package dev.roster.server.config.format;
 import java.util.List;
 import java.util.Optional;
 
-/** How a document is written. The names are part of stored records: add, never rename. */
+/** The format of a document. The names are persisted: add, never rename. */
 public enum DocumentFormat {
     /** YAML 1.1 as Spring Boot reads it: one or more documents with a mapping at the top. */
     YAML,
-    /** Java properties in UTF-8 as Spring Boot reads them: {@code #---} parts documents, where no comment is next to it. */
+    /** Java properties in UTF-8 as Spring Boot reads them: {@code #---} with no adjacent comment splits documents. */
     PROPERTIES,
     /** JSON (RFC 8259) with an object at the top. */
     JSON,
@@ -22,22 +22,21 @@ public enum DocumentFormat {
     static final int MAX_DEPTH = 50;
 
     /**
-     * Most names and values of a document that is taken: more than its properties that anybody reads
-     * ({@link DocumentProperties#MAX_PROPERTIES}). Half a million numbers fit into 1 MiB, and take a hundred times as much while
-     * they are understood. What was stored before goes on being read.
+     * Maximum names and values in a new document: more than the properties that are ever read
+     * ({@link DocumentProperties#MAX_PROPERTIES}). Half a million numbers fit into 1 MiB and need a hundred times that
+     * when parsed. Documents that are already stored remain readable.
      */
     static final int MAX_VALUES = 128 * 1024;
 
-    /** Longest number; it takes longer than in proportion to understand one. */
+    /** Maximum length of a number, because parsing time is superlinear. */
     static final int MAX_NUMBER_CHARACTERS = 1024;
 
-    /** Says that there are too many names and values. */
     static final String TOO_MANY_VALUES = "found more than " + MAX_VALUES + " names and values";
 
     /**
-     * Looks for a flaw.
+     * Validates a document.
      *
-     * @return the first one, empty if the document is good; an empty document is good unless the format is JSON or XML
+     * @return the first error, empty if there is none; an empty document is valid unless the format is JSON or XML
      */
     public Optional<DocumentError> check(String content) {
         return loneSurrogate(content).or(() -> switch (this) {
@@ -50,7 +49,7 @@ public enum DocumentFormat {
         });
     }
 
-    /** Returns what Spring Boot reads otherwise than it looks. The document must have no flaw. */
+    /** Returns warnings about text that Spring Boot reads differently than it looks. Needs a valid document. */
     public List<DocumentError> surprises(String content) {
         return switch (this) {
             case PROPERTIES -> PropertiesCheck.ignoredSeparators(content);
@@ -59,7 +58,7 @@ public enum DocumentFormat {
         };
     }
 
-    /** Half a character cannot be written in UTF-8: what is read back would differ from what was published. */
+    /** A lone surrogate cannot be encoded in UTF-8, so the stored text would differ from the published one. */
     private static Optional<DocumentError> loneSurrogate(String content) {
         for (int i = 0; i < content.length(); i++) {
             if (Character.isSurrogate(content.charAt(i))) {

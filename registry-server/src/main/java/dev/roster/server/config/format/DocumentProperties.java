@@ -10,7 +10,8 @@ import tools.jackson.core.TokenStreamLocation;
 
 /**
  * The properties of a document, each with its place. Nested keys are joined by dots, elements of lists are numbered in
- * brackets, as Spring Boot does it; an empty mapping or list is a property with an empty value. XML and plain text have none.
+ * brackets, as Spring Boot does it; an empty mapping or list is a property with an empty value. XML and plain text have
+ * none.
  *
  * @param properties in the order of the document, at most {@value #MAX_PROPERTIES}, with values of
  *     {@value #MAX_CHARACTERS} characters together
@@ -19,20 +20,19 @@ import tools.jackson.core.TokenStreamLocation;
 public record DocumentProperties(List<DocumentProperty> properties, boolean complete) {
 
     /**
-     * Most properties that are read from one document. A document of 1 MiB without aliases can have some more, of a few
-     * characters each; nobody would read them.
+     * Maximum properties read from one document. Without aliases, 1 MiB exceeds this only with properties of a few
+     * characters each.
      */
     public static final int MAX_PROPERTIES = 50_000;
 
     /**
-     * Most characters of all values together: four times what a document may have. Only aliases make more of it, and could
-     * make gigabytes.
+     * Maximum total characters of values: four times the document limit. Only aliases exceed it, and they could expand
+     * to gigabytes.
      */
     public static final int MAX_CHARACTERS = 4 * 1024 * 1024;
 
     /**
-     * Most characters of all names together: 300 for each of the most properties. What is nested below a long key could have
-     * gigabytes of them.
+     * Maximum total characters of names, 300 per property. Nesting below a long key could otherwise yield gigabytes.
      */
     public static final int MAX_NAME_CHARACTERS = 300 * MAX_PROPERTIES;
 
@@ -51,7 +51,7 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
         return new DocumentProperties(sink.properties, complete);
     }
 
-    /** Has a sink take the properties of a document, and tells whether it took all of them. */
+    /** Feeds a document's properties to a sink and returns whether it accepted all of them. */
     static boolean read(DocumentFormat format, String content, Sink sink) {
         try {
             switch (format) {
@@ -130,7 +130,7 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
         }
     }
 
-    /** Ends a reading when there are too many properties; never leaves this package. */
+    /** Aborts reading when there are too many properties; never leaves this package. */
     static final class SinkFullException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -139,7 +139,7 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
         }
     }
 
-    /** Takes the properties of a document, at the place that was named last. */
+    /** Collects the properties of a document, each at the position that was set last. */
     static class Sink {
         private final List<DocumentProperty> properties = new ArrayList<>();
         private final LineIndex lines;
@@ -163,12 +163,12 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
         }
 
         /**
-         * Says where the text of the next property is in the content, quotes and all. Of JSON only the beginning is right: the
-         * parser does not know how long a string is as it is written.
+         * Sets the span of the next property's value in the content, including quotes. For JSON only the start is
+         * valid, because the parser does not report a string's source length.
          */
         void at(int start, int end) {}
 
-        /** Says so in code points. */
+        /** Like {@code at}, in code points. */
         void atCodePoints(int start, int end) {}
 
         void add(int document, String path, String value) {
@@ -188,7 +188,7 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
             }
         }
 
-        /** Adds a list that is written as one text. */
+        /** Adds a list that is written as one comma-separated value. */
         void addList(int document, String path, String text, List<String> elements) {
             for (int i = 0; i < elements.size(); i++) {
                 add(document, path + "[" + i + "]", elements.get(i));

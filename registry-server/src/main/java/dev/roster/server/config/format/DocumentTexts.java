@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts of a document that can be replaced where they are: string values in YAML, properties, JSON and TOML; in XML and plain
- * text, which have none, what stands between two marks.
+ * The strings of a document that can be replaced in place: string values in YAML, properties, JSON and TOML; text
+ * between two markers in XML and plain text.
  *
- * @param texts each place once, in the order of the content; what an alias repeats has the path of its anchor
+ * @param texts each span once, in content order; an aliased value has the path of its anchor
  * @param complete whether the whole document was looked at
  */
 public record DocumentTexts(List<DocumentText> texts, boolean complete) {
@@ -20,9 +20,9 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
     }
 
     /**
-     * Finds texts by what they say, in formats that have values.
+     * Finds the values that match a predicate, in formats that have values.
      *
-     * @param wanted told of every value
+     * @param wanted tested on every value
      * @throws IllegalArgumentException if the format does not allow the document
      */
     public static DocumentTexts find(DocumentFormat format, String content, Predicate<String> wanted) {
@@ -33,9 +33,9 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
     }
 
     /**
-     * Finds what stands between two marks, in any format. The marks are part of the place and of the value.
+     * Finds text between two markers, in any format. The span and the value include the markers.
      *
-     * @param open the mark in front, which must not be within the other one
+     * @param open the opening marker, which must not be part of the closing one
      */
     public static DocumentTexts between(String content, String open, String close) {
         LineIndex lines = new LineIndex(content);
@@ -55,7 +55,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         return new DocumentTexts(found, true);
     }
 
-    /** A mark behind a dollar is a placeholder if there is a later one that the end can belong to. */
+    /** An opening marker after {@code $} is a placeholder if a later one precedes the closing marker. */
     private static int skipPlaceholders(String content, String open, int first, int end) {
         int start = first;
         while (content.startsWith("$", start - 1)) {
@@ -68,7 +68,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         return start;
     }
 
-    /** Gathers what is wanted. */
+    /** Collects the matching values. */
     private static final class TextSink extends DocumentProperties.Sink {
         private final DocumentFormat format;
         private final String content;
@@ -101,7 +101,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             inCodePoints = !plainCharacters;
         }
 
-        /** Such a list is replaced as a whole: the application takes it apart once it can read it. */
+        /** The list is replaced as a whole; the application splits it after decryption. */
         @Override
         void addList(int document, String path, String text, List<String> elements) {
             add(document, path, text);
@@ -131,7 +131,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             int column = lines.column(start);
             return switch (format) {
                 case JSON -> new DocumentText(path, value, start, endOfString(start), line, column);
-                // A tag in front of a value is part of its place, and says what the value is: it cannot stay.
+                // The span includes a leading tag or anchor, so such a value cannot be replaced.
                 case YAML -> content.charAt(start) == '!' || content.charAt(start) == '&'
                         ? new DocumentText(path, value, start, start - 1, line, column)
                         : new DocumentText(path, value, start, withoutBlanks(start, end), line, column);
@@ -139,7 +139,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             };
         }
 
-        /** Returns where a block scalar ends: what follows its last character belongs to the document. */
+        /** Returns the end of a block scalar without trailing whitespace, which belongs to the document. */
         private int withoutBlanks(int start, int end) {
             int last = end;
             while (last > start && Character.isWhitespace(content.charAt(last - 1))) {
@@ -158,18 +158,19 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
     }
 
     /**
-     * A text within a document, with where it is.
+     * A string in a document, with its position.
      *
      * @param path the path of its property; empty in XML and plain text, which have no paths
-     * @param value what it says, without quotes and escapes
+     * @param value the text without quotes and escapes
      * @param start where it begins in the content, quotes included
-     * @param end where it ends, exclusive; less than {@code start} if it cannot be replaced, since it has an anchor or a tag
+     * @param end where it ends, exclusive; less than {@code start} if it cannot be replaced, since it has an anchor or
+     *     a tag
      * @param line line of its key, from 1
      * @param column column of its key, from 1, in code points
      */
     public record DocumentText(String path, String value, int start, int end, int line, int column) {
 
-        /** Tells whether the text has a place of its own in the content. */
+        /** Returns whether the text can be replaced in place. */
         public boolean hasPlace() {
             return end >= start;
         }

@@ -20,8 +20,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
 /**
- * The values of a document as they are typed: maps with texts as keys, lists, texts, numbers, truth values and null. Times are
- * texts. Of properties, what looks like a number or a truth value is one, and names are taken apart at dots and brackets.
+ * The typed values of a document: maps with string keys, lists, strings, numbers, booleans and null. Timestamps are
+ * strings. In properties, numbers and booleans are inferred from the text, and names are split at dots and brackets.
  *
  * @param documents one for each document of the content; none of XML and plain text
  */
@@ -35,7 +35,7 @@ public record DocumentTree(List<Map<String, @Nullable Object>> documents) {
     }
 
     /**
-     * Reads a document that its format allows.
+     * Parses a valid document.
      *
      * @throws IllegalArgumentException if its format does not allow it
      */
@@ -155,7 +155,7 @@ public record DocumentTree(List<Map<String, @Nullable Object>> documents) {
         return all;
     }
 
-    /** Puts a value where its name leads; what stood there as a value makes room for what is below it. */
+    /** Inserts a value at its path. Nested keys replace a scalar at the same path. */
     @SuppressWarnings("unchecked")
     private static void put(Map<String, @Nullable Object> map, String[] parts, int at, Object value) {
         if (at == parts.length - 1) {
@@ -170,7 +170,7 @@ public record DocumentTree(List<Map<String, @Nullable Object>> documents) {
         put((Map<String, @Nullable Object>) below, parts, at + 1, value);
     }
 
-    /** Makes lists of maps whose keys are indexes. */
+    /** Converts maps whose keys are all indexes to lists. */
     @SuppressWarnings("unchecked")
     private static Map<String, @Nullable Object> lists(Map<String, @Nullable Object> map) {
         map.replaceAll((_, value) -> {
@@ -184,7 +184,7 @@ public record DocumentTree(List<Map<String, @Nullable Object>> documents) {
         return map;
     }
 
-    /** Returns what a text without quotes says. */
+    /** Infers the type of an unquoted value. */
     private static Object typed(String text) {
         if (text.equals("true") || text.equals("false")) {
             return Boolean.valueOf(text);

@@ -1,25 +1,20 @@
 package dev.roster.server.config.format;
 
-/** Ends the reading of a document at its first flaw; never leaves this package. */
+/** Aborts parsing at the first error; never leaves this package. */
 final class FlawFoundException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int offset;
     private final String problem;
 
-    /**
-     * Makes the exception.
-     *
-     * @param offset place within the text of the document, in characters
-     * @param problem what is wrong there, for a person
-     */
+    /** Takes the character offset of the error and a human-readable description. */
     FlawFoundException(int offset, String problem) {
         super(problem, null, false, false);
         this.offset = offset;
         this.problem = problem;
     }
 
-    /** Returns the flaw with its line and column. */
+    /** Returns the error with its line and column. */
     DocumentError in(String text, String expected) {
         return DocumentError.at(text, offset, problem, expected);
     }

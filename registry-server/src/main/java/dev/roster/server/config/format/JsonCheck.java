@@ -10,12 +10,12 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads a JSON document token by token: one object, no key twice, nothing behind it. */
+/** Validates JSON token by token: one object, no duplicate keys, no trailing content. */
 final class JsonCheck {
     private static final String EXPECTED = "a JSON object (RFC 8259) without duplicate keys, nested at most "
             + DocumentFormat.MAX_DEPTH + " deep";
 
-    /** Refuses what a document must not hold. */
+    /** Rejects duplicate keys and deep nesting. */
     static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(
@@ -24,7 +24,6 @@ final class JsonCheck {
 
     private JsonCheck() {}
 
-    /** Returns the first flaw, if there is one. */
     static Optional<DocumentError> firstFlaw(String content) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), content)) {
             return firstFlaw(parser);
@@ -58,7 +57,7 @@ final class JsonCheck {
                 EXPECTED));
     }
 
-    /** Leaves out what speaks of the parser: further lines, which name places in its terms, and its settings. */
+    /** Strips parser internals from a message: further lines with source locations, and names of settings. */
     static String firstLine(String message) {
         return message.lines().findFirst().orElse("not JSON").replaceAll(", from `[^`]*`", "");
     }

@@ -12,10 +12,10 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
 
 /**
- * A JSON array of objects, such as other programs export. Of each object the fields that are texts, numbers or truth values
- * are read; others are passed over.
+ * A JSON array of objects, as exported by other programs. Only string, number and boolean fields are read; others are
+ * skipped.
  *
- * @param rows the objects, in their order, up to the flaw
+ * @param rows the objects in order, up to the error
  * @param flaw what is wrong, null if nothing is
  */
 public record JsonRows(List<Row> rows, @Nullable DocumentError flaw) {
@@ -34,7 +34,7 @@ public record JsonRows(List<Row> rows, @Nullable DocumentError flaw) {
     /**
      * Reads an array.
      *
-     * @param maxRows most objects; more are a flaw
+     * @param maxRows maximum number of objects; more are an error
      */
     public static JsonRows read(String content, int maxRows) {
         List<Row> rows = new ArrayList<>();

@@ -2,12 +2,11 @@ package dev.roster.server.config.format;
 
 import java.util.Arrays;
 
-/** Where the lines of a text begin, for many questions about one text. Lines end with LF, CR LF or CR. */
+/** An index of line starts, for repeated position lookups in one text. Lines end with LF, CR LF or CR. */
 public final class LineIndex {
     private final String text;
     private final int[] starts;
 
-    /** Looks for the lines of a text. */
     public LineIndex(String text) {
         this.text = text;
         int[] found = new int[16];

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a properties document as Spring Boot does, but refuses what that takes in silence or without a place: a key twice in one
- * document and a Unicode escape that is not four hexadecimal digits.
+ * Parses properties as Spring Boot does, but rejects what Boot accepts silently or reports without a position:
+ * duplicate keys in one document, and Unicode escapes that are not four hexadecimal digits.
  */
 final class PropertiesCheck {
     private static final String EXPECTED = "properties with each key once in a document and Unicode escapes of four "
@@ -20,12 +20,11 @@ final class PropertiesCheck {
             + " front";
     private static final int MAX_HINTS = 20;
 
-    /** How keys end whose values are lists. */
+    /** The suffix of keys whose values are lists. */
     private static final String LIST = "[]";
 
     private PropertiesCheck() {}
 
-    /** Returns the first flaw, if there is one. */
     static Optional<DocumentError> firstFlaw(String content) {
         try {
             new Reading(content, true, (document, offset, key, value, start, end) -> {}).document();
@@ -35,7 +34,7 @@ final class PropertiesCheck {
         }
     }
 
-    /** Reads the properties of a text. What says a key twice is read all the same: texts were stored that do. */
+    /** Reads the properties of a text. Tolerates duplicate keys, because some stored documents have them. */
     static void read(String content, Sink sink) throws FlawFoundException {
         new Reading(content, false, (document, offset, key, value, start, end) -> {
             sink.moveTo(offset);
@@ -48,7 +47,7 @@ final class PropertiesCheck {
         }).document();
     }
 
-    /** Returns where lines are that look like the end of a document and are none, since a comment is next to them. */
+    /** Returns the lines that look like document separators but are ignored because of an adjacent comment. */
     static List<DocumentError> ignoredSeparators(String content) {
         try {
             return new Reading(content, false, (document, offset, key, value, start, end) -> {}).document().ignored
@@ -61,20 +60,20 @@ final class PropertiesCheck {
         }
     }
 
-    /** Takes what is read, with where the value is. */
+    /** Receives each entry with the span of its value. */
     @FunctionalInterface
     private interface Entries {
         void take(int document, int offset, String key, Text value, int valueStart, int valueEnd);
     }
 
     /**
-     * A text without its escapes.
+     * An unescaped text.
      *
-     * @param commas where commas are that are not escaped, if it is a list
+     * @param commas the offsets of unescaped commas, if it is a list
      */
     private record Text(String text, List<Integer> commas) {
 
-        /** Returns what Boot makes of it below a key that ends with brackets; what is behind the last comma only if there is any. */
+        /** Splits the value as Boot does for a key that ends with {@code []}. A trailing comma adds no element. */
         List<String> elements() {
             List<String> elements = new ArrayList<>();
             int start = 0;
@@ -105,16 +104,16 @@ final class PropertiesCheck {
         private final Entries entries;
         private final List<Integer> ignored = new ArrayList<>();
 
-        /** Keys of this document, and of the one before while this one is empty: a comment may take back that it has ended. */
+        /** Keys of this document, and of the previous one in case a comment cancels the separator. */
         private Map<String, Integer> keys = new HashMap<>();
         private Map<String, Integer> keysBefore = new HashMap<>();
         private int at;
         private int document;
 
-        /** Where the document before has ended, if this one is empty yet. */
+        /** The offset of the last separator, while the current document is still empty. */
         private int separator = NONE;
 
-        /** What the comment in the line before began with, if there is one. */
+        /** The first character of the comment on the previous line, if there is one. */
         private int commentBefore = NONE;
 
         Reading(String text, boolean strict, Entries entries) {
@@ -156,7 +155,7 @@ final class PropertiesCheck {
             return c == '#' || c == '!';
         }
 
-        /** A separator counts only if no comment of its kind is in the line before, and the next document has none in front. */
+        /** A separator is ignored after a comment with the same marker, or if the next document starts with one. */
         private void comment() {
             int start = at;
             while (at < text.length() && !isLineEnd(text.charAt(at))) {
@@ -186,7 +185,7 @@ final class PropertiesCheck {
             }
         }
 
-        /** Tells whether Boot has nothing of the document yet: it passes over what has no name. */
+        /** Returns whether the document is still empty for Boot, which skips entries without a key. */
         private boolean isEmpty() {
             return keys.size() == (keys.containsKey("") ? 1 : 0);
         }
@@ -284,7 +283,7 @@ final class PropertiesCheck {
             return c == '\n' || c == '\r';
         }
 
-        /** Tells whether a character, met without a backslash before it, ends what is read. */
+        /** Tests whether an unescaped character ends the token. */
         @FunctionalInterface
         private interface End {
             boolean test(char c);

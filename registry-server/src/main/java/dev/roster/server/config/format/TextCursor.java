@@ -1,9 +1,9 @@
 package dev.roster.server.config.format;
 
-/** A place in a text that only moves on. For one thread. */
+/** A forward-only position in a text. Not thread-safe. */
 final class TextCursor {
 
-    /** What {@link #peek} returns behind the end; no text holds it, as it is half of a surrogate pair. */
+    /** Returned by {@link #peek} past the end. A lone surrogate, so no valid text contains it. */
     static final char END = '\uDFFF';
 
     private final String text;
@@ -62,12 +62,12 @@ final class TextCursor {
         return text.substring(start, at);
     }
 
-    /** Returns the exception that says what is wrong here. */
+    /** Returns an exception for an error at the current position. */
     FlawFoundException flaw(String problem) {
         return new FlawFoundException(at, problem);
     }
 
-    /** Returns how to name what comes next to a person. */
+    /** Describes the next character for an error message. */
     String next() {
         if (atEnd()) {
             return "the end of the document";

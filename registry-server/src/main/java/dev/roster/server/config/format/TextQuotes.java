@@ -1,10 +1,10 @@
 package dev.roster.server.config.format;
 
-/** Writes texts as values of documents. */
+/** Quotes and escapes strings as document values. */
 public final class TextQuotes {
     private TextQuotes() {}
 
-    /** Returns how a text is written as a value in a format, in one line, quotes and all. XML and plain text take it as it is. */
+    /** Returns a string as a quoted single-line value of a format. XML and plain text take it unchanged. */
     public static String quote(DocumentFormat format, String text) {
         return switch (format) {
             case YAML, TOML -> quoted(text, false);

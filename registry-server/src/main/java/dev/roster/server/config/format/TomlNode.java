@@ -21,9 +21,9 @@ sealed interface TomlNode permits TomlTable, TomlNode.Array, TomlNode.Scalar {
     }
 
     /**
-     * A value without parts.
+     * A scalar value.
      *
-     * @param text of a string what it says; of anything else how it is written, numbers without underscores
+     * @param text a string's content; for other types the source text, without underscores in numbers
      * @param isString whether it is a string
      * @param start where it begins in the document, with its quotes
      * @param end where it ends, exclusive
@@ -33,7 +33,7 @@ sealed interface TomlNode permits TomlTable, TomlNode.Array, TomlNode.Scalar {
     /**
      * One part of a key.
      *
-     * @param name what it says, without quotes and escapes
+     * @param name the text without quotes and escapes
      * @param offset where it is in the text
      */
     record TomlKey(String name, int offset) {}

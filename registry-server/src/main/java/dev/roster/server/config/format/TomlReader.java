@@ -23,7 +23,6 @@ final class TomlReader {
         values = new TomlValueReader(in, this::keys, () -> ++section);
     }
 
-    /** Returns the first flaw, if there is one. */
     static Optional<DocumentError> firstFlaw(String content) {
         try {
             TomlReader reader = new TomlReader(content);
@@ -39,7 +38,7 @@ final class TomlReader {
         }
     }
 
-    /** Returns the table that the document is. */
+    /** Parses a document into its root table. */
     static TomlTable read(String content) throws FlawFoundException {
         TomlReader reader = new TomlReader(content);
         while (!reader.in.atEnd()) {

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Values of TOML that are written without quotes: truth values, numbers, dates and times (TOML 1.0, "Integer" and on). */
+/** Unquoted TOML values: booleans, numbers, dates and times (TOML 1.0, "Integer" and following sections). */
 final class TomlScalar {
-    // Repetitions keep what they have taken ("*+"): Java would go deeper for each digit otherwise, until the stack is full.
+    // Possessive quantifiers ("*+"): otherwise Java recurses for each digit and overflows the stack.
     private static final String DIGITS = "[0-9](?:_?[0-9])*+";
     private static final String DECIMAL = "[+-]?(0|[1-9](?:_?[0-9])*+)";
     private static final Pattern INTEGER = Pattern.compile(DECIMAL);
@@ -31,7 +31,7 @@ final class TomlScalar {
 
     private TomlScalar() {}
 
-    /** Returns the text of a value, empty if the word is none. */
+    /** Returns the text of a value, empty if the word is not a valid one. */
     static Optional<String> read(String word) {
         boolean good = word.equals("true") || word.equals("false") || isInteger(word)
                 || (FLOAT.matcher(word).matches() && !INTEGER.matcher(word).matches()) || isTime(word);
@@ -73,7 +73,7 @@ final class TomlScalar {
         }
     }
 
-    /** Cuts what is finer than a nanosecond, which TOML allows. */
+    /** Truncates precision beyond nanoseconds, as TOML allows. */
     private static String nanos(String iso) {
         return iso.replaceFirst("(\\.[0-9]{9})[0-9]+", "$1");
     }

@@ -34,7 +34,7 @@ final class TomlStringReader {
         return read.toString();
     }
 
-    /** Tells whether a character may stand in no string and no comment: a control character other than TAB. */
+    /** Returns whether a character is forbidden in strings and comments: a control character other than TAB. */
     static boolean isControl(char c) {
         return (c < ' ' && c != '\t') || c == 0x7F;
     }
@@ -111,7 +111,7 @@ final class TomlStringReader {
         read.appendCodePoint(codePoint);
     }
 
-    /** Moves over a backslash at the end of a line and all blanks and ends of lines behind it, if it comes next. */
+    /** Skips a line-ending backslash and the whitespace after it, if one comes next. */
     private boolean joinsLines() {
         int ahead = 1;
         while (in.peek(ahead) == ' ' || in.peek(ahead) == '\t') {

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A table of a TOML document while it is read, with what may yet be added to it (TOML 1.0, "Table", "Inline Table"): a table
- * is defined in one place only, be it by a header, by dotted keys below one header, or inline.
+ * A TOML table under construction. Tracks what may still be added (TOML 1.0, "Table", "Inline Table"): a table is
+ * defined only once, by a header, by dotted keys below one header, or inline.
  */
 final class TomlTable implements TomlNode {
 
-    /** How a table came about. */
+    /** How a table was created. */
     enum Origin {
         /** The document itself, or an element of an array of tables. */
         FIXED,
-        /** Named on the way by the header of another; may still be defined. */
+        /** Implicitly created by another table's header; may still be defined. */
         IMPLIED,
         /** Defined by a header of its own. */
         HEADER,
@@ -39,7 +39,7 @@ final class TomlTable implements TomlNode {
     private int section;
 
     /**
-     * Makes a table without entries.
+     * Creates an empty table.
      *
      * @param text the document, for messages
      * @param section number of the header or inline table within which it was made
@@ -113,7 +113,7 @@ final class TomlTable implements TomlNode {
         return parent;
     }
 
-    /** Returns the table that a header names on the way to its own. */
+    /** Returns an intermediate table of a header's path. */
     private TomlTable enter(TomlKey key, Entry known) throws FlawFoundException {
         TomlNode value = known.value() instanceof Array array && array.ofTables()
                 ? array.elements().getLast()
@@ -124,7 +124,7 @@ final class TomlTable implements TomlNode {
         throw notExtensible(key, known);
     }
 
-    /** Returns the table that a dotted key names on the way to its last part. */
+    /** Returns an intermediate table of a dotted key. */
     private TomlTable dotted(TomlKey key, int currentSection) throws FlawFoundException {
         Entry known = entries.get(key.name());
         if (known == null) {

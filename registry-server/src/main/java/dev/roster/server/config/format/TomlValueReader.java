@@ -16,7 +16,7 @@ final class TomlValueReader {
     private int count;
 
     /**
-     * Makes the reader.
+     * Creates the reader.
      *
      * @param keys reads the key of an entry of an inline table
      * @param sections numbers each inline table

@@ -10,8 +10,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Reads an XML document event by event. A document type is refused whatever it says: it is where entities are declared,
- * which let a document read files of its reader (CWE-611) and unfold without bound (CWE-776).
+ * Validates XML event by event. Any DOCTYPE is rejected, because its entities allow reading local files (CWE-611) and
+ * unbounded expansion (CWE-776).
  */
 final class XmlCheck {
     private static final String EXPECTED = "well-formed XML 1.0 in UTF-8 without a document type, nested at most "
@@ -21,7 +21,6 @@ final class XmlCheck {
 
     private XmlCheck() {}
 
-    /** Returns the first flaw, if there is one. */
     static Optional<DocumentError> firstFlaw(String content) {
         int doctype = doctype(content);
         if (doctype >= 0) {
@@ -57,8 +56,8 @@ final class XmlCheck {
     }
 
     /**
-     * Returns where the document type begins, -1 if there is none: behind nothing but the declaration, comments,
-     * instructions and blanks. The parser would have read all of it before it says so.
+     * Returns the offset of the DOCTYPE in the prolog, or -1. Scans by hand, because the parser would read the whole
+     * DOCTYPE before reporting it.
      */
     private static int doctype(String content) {
         int at = content.startsWith("\uFEFF") ? 1 : 0;
@@ -81,7 +80,7 @@ final class XmlCheck {
         return found < 0 ? content.length() : found + end.length();
     }
 
-    /** Returns where the tag begins that ends before a place: no tag has another {@code <} in it. */
+    /** Returns the start of the tag that ends before a location; a tag contains no other {@code <}. */
     private static int tagStart(String content, Location end) {
         return Math.max(0, content.lastIndexOf('<', end.getCharacterOffset() - 1));
     }
@@ -98,7 +97,7 @@ final class XmlCheck {
                         Math.max(1, where.getColumnNumber()), problem(e), EXPECTED));
     }
 
-    /** Leaves out where it happened, which the parser puts in front in its own terms. */
+    /** Strips the parser's location prefix from its message. */
     private static String problem(XMLStreamException e) {
         String message = e.getMessage();
         int text = message == null ? -1 : message.indexOf("Message: ");

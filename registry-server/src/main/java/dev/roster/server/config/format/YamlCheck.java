@@ -28,16 +28,16 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Parses a YAML document, and goes through it twice. The first pass looks at its shape: a mapping at the top, plain keys, no anchor within
- * itself, and no more nodes than {@link #MAX_NODES} once every alias is replaced by what it stands for, which is what a
- * Spring application does. The second pass makes its values, with standard tags only and no key twice.
+ * Validates YAML in two passes. The first checks the structure: a mapping at the top, scalar keys, no recursive
+ * anchors, and at most {@link #MAX_NODES} nodes after aliases are expanded, as a Spring application does. The second
+ * constructs the values, allowing only standard tags and no duplicate keys.
  */
 final class YamlCheck {
 
-    /** Most nodes with aliases replaced. */
+    /** Maximum nodes after alias expansion. */
     private static final long MAX_NODES = DocumentFormat.MAX_VALUES;
 
-    /** A key, a colon and a blank that YAML takes for a letter; web pages and Chinese input methods write such. */
+    /** A key with a wide colon, or a colon and a non-ASCII space, as from web pages and Chinese input methods. */
     private static final Pattern ODD_COLON = Pattern
             .compile("(?m)^ *(?:- +)*[\\w.-]+(:[\\u00a0\\u2007\\u202f\\u3000]|\\uff1a)");
 
@@ -46,7 +46,7 @@ final class YamlCheck {
 
     private YamlCheck() {}
 
-    /** Returns where a colon does not end a key, though it looks so. */
+    /** Returns the colons that look like the end of a key but are not. */
     static List<DocumentError> oddColons(String content) {
         return ODD_COLON.matcher(content).results()
                 .map(colon -> DocumentError.at(content, colon.start(1),
@@ -55,7 +55,6 @@ final class YamlCheck {
                 .toList();
     }
 
-    /** Returns the first flaw, if there is one. */
     static Optional<DocumentError> firstFlaw(String content) {
         return unprintable(content).or(() -> shapeAndValues(content));
     }
@@ -92,25 +91,24 @@ final class YamlCheck {
                     ? flaw(content, e.getContextMark(), e.getContext() + ", " + e.getProblem())
                     : flaw(content, e.getProblemMark(), e.getProblem());
         } catch (YAMLException e) {
-            // Thrown without a place for values that look like a number and are none, and for deep nesting.
+            // Thrown without a position for malformed numbers and for deep nesting.
             return flaw(content, constructor.mark(), e.getMessage());
         }
     }
 
-    /** Returns how documents are parsed. */
     static LoaderOptions options() {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
         options.setNestingDepthLimit(DocumentFormat.MAX_DEPTH);
-        // Content is bounded before it comes here, and what aliases unfold to is bounded by MAX_NODES, with a place.
+        // The content size is already bounded, and MAX_NODES bounds alias expansion and reports a position.
         options.setCodePointLimit(Integer.MAX_VALUE);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         return options;
     }
 
     /**
-     * Tells whether the place to name is where something begins that is never ended: the parser stops somewhere behind, for
-     * a string at the end of the document.
+     * Returns whether to report the start of an unterminated construct. The parser fails later, for a string only at
+     * the end of the document.
      */
     private static boolean begunBefore(MarkedYAMLException e) {
         String context = e.getContext();
@@ -126,7 +124,7 @@ final class YamlCheck {
                 : new DocumentError(mark.getLine() + 1, mark.getColumn() + 1, known, EXPECTED));
     }
 
-    /** Ends the first pass at the first flaw; never leaves this class. */
+    /** Aborts the first pass at the first error; never leaves this class. */
     private static final class ShapeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -148,15 +146,15 @@ final class YamlCheck {
     private static final class Shape {
         private static final long UNDER_WAY = -1;
 
-        /** Keys that Spring Boot has as texts; merge keys are none in the end. */
+        /** Key tags that Spring Boot treats as strings; merge keys disappear when merged. */
         private static final Set<Tag> TEXTS = Set.of(Tag.STR, Tag.TIMESTAMP, Tag.MERGE);
 
         private static final Set<String> TRUTH = Set.of("true", "false", "yes", "no", "on", "off");
 
-        /** The first key of each mapping, or of what is below it, that is no text, such as a number. */
+        /** The first non-string key, such as a number, in or below each mapping. */
         private final IdentityHashMap<Node, Node> otherKeys = new IdentityHashMap<>();
 
-        /** Number of nodes below and with each node, aliases replaced. */
+        /** The size of each node's subtree, with aliases expanded. */
         private final IdentityHashMap<Node, Long> sizes = new IdentityHashMap<>();
 
         void checkTop(Node top) {
@@ -214,7 +212,7 @@ final class YamlCheck {
             }
         }
 
-        /** The parser would make nothing of a word that is said to be a truth value and is none. */
+        /** The parser would silently yield null for a word that is tagged as boolean but is not one. */
         private static void checkTruth(ScalarNode scalar) {
             if (Tag.BOOL.equals(scalar.getTag()) && !TRUTH.contains(scalar.getValue().toLowerCase(Locale.ROOT))) {
                 throw new ShapeException(scalar, "found " + scalar.getValue() + ", which is no truth value");
@@ -244,7 +242,7 @@ final class YamlCheck {
         }
     }
 
-    /** What the parser finds, up to as many values as are taken. */
+    /** A parser that fails once a document has too many values. */
     private static final class BoundedEvents implements Parser {
         private final Parser parser;
         private int values;
@@ -273,7 +271,7 @@ final class YamlCheck {
         }
     }
 
-    /** Remembers where it is, for those of its exceptions that do not say. */
+    /** Tracks the current node, for exceptions that carry no position. */
     private static final class TracingConstructor extends SafeConstructor {
         private @Nullable Node current;
 
@@ -294,7 +292,7 @@ final class YamlCheck {
             } catch (YAMLException | ShapeException e) {
                 throw e;
             } catch (RuntimeException e) {
-                // The parser lets out whatever a conversion throws: of casts, of indexes, of numbers.
+                // The parser leaks conversion exceptions: class casts, indexes, number formats.
                 throw new ShapeException(node, "found a value that is not what its tag says");
             }
         }

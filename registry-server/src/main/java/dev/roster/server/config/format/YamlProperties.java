@@ -18,8 +18,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
 /**
- * Reads the properties of a YAML document that {@link YamlCheck} has found good. Aliases are replaced and merge keys
- * followed; what comes from an anchor has the place that it has there.
+ * Reads the properties of a YAML document that has passed {@link YamlCheck}. Expands aliases and merge keys; expanded
+ * values have their position in the anchor.
  */
 final class YamlProperties {
     private final Sink sink;
@@ -55,7 +55,7 @@ final class YamlProperties {
         }
     }
 
-    /** Gathers the entries of a mapping: its own first, which win over merged ones, of which the first wins. */
+    /** Collects a mapping's entries. Its own override merged ones, and among merged ones the first wins. */
     private void collect(MappingNode mapping, Map<String, NodeTuple> entries) {
         for (NodeTuple entry : mapping.getValue()) {
             if (!Tag.MERGE.equals(entry.getKeyNode().getTag())) {
@@ -102,7 +102,7 @@ final class YamlProperties {
         }
     }
 
-    /** Tells what scalars say. Times stay as they are written, as Spring Boot leaves them. */
+    /** Converts scalars to text. Timestamps stay as written, as in Spring Boot. */
     private static final class Scalars extends SafeConstructor {
         Scalars(LoaderOptions options) {
             super(options);

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commit that the items of a namespace are of.
+ * The commit that a namespace's items reflect.
  *
  * @param location where it was found
  * @param at when it was published
- * @param notes what was passed over, or is read otherwise than its author may think
+ * @param notes warnings about files that were skipped or are read differently than their author may expect
  */
 public record AppliedCommit(GitLocation location, Commit commit, Instant at, List<FileWarning> notes) {
     private static final int VERSION = 1;

@@ -5,10 +5,10 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * A commit of a repository. Anybody who can push chooses its texts, so they are cut, and have no control characters.
+ * A Git commit. Its texts are untrusted, so they are truncated and stripped of control characters.
  *
  * @param id 40 hexadecimal digits
- * @param author the name that the commit gives; nobody has checked it
+ * @param author the author name from the commit, unverified
  * @param subject the first line of its message
  */
 public record Commit(String id, String author, String subject) {
@@ -25,14 +25,14 @@ public record Commit(String id, String author, String subject) {
         return comment(subject);
     }
 
-    /** Returns a comment that names this commit, with as much of a text as there is room for. */
+    /** Returns a comment that names this commit, with the text truncated to fit. */
     String comment(String text) {
         String name = " (commit " + id + ")";
         int room = Publication.MAX_COMMENT_CHARACTERS - name.length();
         return ((text.length() > room ? line(text.substring(0, room), room) : text) + name).strip();
     }
 
-    /** Returns the beginning of a stranger's text as one line that can be stored and logged. */
+    /** Truncates untrusted text to one line that is safe to store and log. */
     static String line(String text, int maxCharacters) {
         StringBuilder line = new StringBuilder();
         text.codePoints().limit(maxCharacters)

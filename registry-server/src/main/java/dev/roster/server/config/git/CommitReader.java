@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what a commit changes of a namespace. It reads only the files that differ from those of the applied commit. Used once. */
+/** Computes a commit's changes to a namespace, reading only files that differ from the applied commit. Single use. */
 final class CommitReader {
     static final int MAX_FILES = ChangePlan.Size.PARTS.maxChanges();
     /** Twice what may be published, since files that turn out to be binary are read as well. */
@@ -52,11 +52,11 @@ final class CommitReader {
     private long readBytes;
 
     /**
-     * What a good commit changes.
+     * The changes of a valid commit.
      *
      * @param tracking stores the files that differ
      * @param paths the file of each item
-     * @param losses items that are there, and are replaced or deleted
+     * @param losses existing items that are replaced or deleted
      */
     record Difference(List<ItemChange> changes, List<Operation> tracking, Map<ItemName, String> paths,
             List<FileWarning> notes,
@@ -66,7 +66,7 @@ final class CommitReader {
         this.namespace = namespace;
         this.branch = branch;
         this.items = new ConfigView(view);
-        // Who can push must not find out by a schema what an encrypted secret says.
+        // A user with push access must not be able to probe encrypted secrets through schema validation.
         this.checks = new DocumentChecks(view, (_, _, _, _) -> Optional.empty());
         this.before = TrackedFile.all(view, namespace);
     }
@@ -74,7 +74,7 @@ final class CommitReader {
     /**
      * Reads the head of the branch.
      *
-     * @throws FailedException if it is broken
+     * @throws FailedException if the commit is invalid
      */
     Difference read(GitLocation location) {
         List<Entry> files = branch.files(MAX_FILES + 1);
@@ -146,14 +146,14 @@ final class CommitReader {
         try {
             return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException e) {
-            // Spring Boot reads files of properties so.
+            // Spring Boot reads properties files as ISO 8859-1.
             return format == DocumentFormat.PROPERTIES
                     ? Optional.of(new String(bytes, StandardCharsets.ISO_8859_1))
                     : Optional.empty();
         }
     }
 
-    /** Applications would miss a document, or a file that they have had. Nobody misses a picture. */
+    /** An error for documents and previously published files, which applications need; else only a warning. */
     private Optional<String> unreadable(Entry file, Slot slot, String why) {
         if (slot.isDocument() || before.containsKey(file.path())) {
             faults.add(FileWarning.of(file.path(), why));
@@ -178,7 +178,7 @@ final class CommitReader {
         }
     }
 
-    /** A file that is no document may be a template, which its format does not allow. One that was well-formed has to stay so. */
+    /** Other files may be templates and fall back to plain text. One that was valid in its format must stay so. */
     private Publication publication(Slot slot, String text, @Nullable Release current) {
         String comment = branch.head().comment();
         try {
@@ -191,7 +191,7 @@ final class CommitReader {
         }
     }
 
-    /** A file with a plain secret is never the same: nobody is to find out by trying what the stored one says. */
+    /** A file with a plaintext secret never equals the stored one, so that the secret cannot be guessed. */
     private static boolean isSame(Release current, Publication publication) {
         return current.entry().format() == publication.format() && current.content().equals(publication.content());
     }

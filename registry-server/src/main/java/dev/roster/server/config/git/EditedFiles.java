@@ -64,7 +64,7 @@ final class EditedFiles {
         return path;
     }
 
-    /** Refuses changes whose commit, were it fetched, would be broken or give other items than those that are about to be stored. */
+    /** Rejects changes whose commit, when fetched, would be invalid or yield other items than those being stored. */
     void requireSameWhenFetched(Layout layout) {
         if (paths.size() > CommitReader.MAX_FILES || (written.isEmpty() && deleted.size() == tracked.size())) {
             throw new FollowsGitException(namespace, "it must keep 1 to " + CommitReader.MAX_FILES + " files");
@@ -106,7 +106,7 @@ final class EditedFiles {
         return deleted;
     }
 
-    /** Returns what stores the files as those of the applied commit. */
+    /** Returns the operations that record the files as those of the applied commit. */
     List<Operation> tracking() {
         List<Operation> operations = new ArrayList<>();
         deleted.forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));

@@ -13,20 +13,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of the last fetch of a namespace.
+ * The result of a namespace's last fetch.
  *
  * @param at when it ended, by the clock of the member that made it
- * @param asOf store revision from before it began: it answers all that was set or asked for until then
- * @param failure why the namespace does not have what the branch has, null if it has
+ * @param asOf the store revision before it began; it covers all settings and fetch requests up to then
+ * @param failure why the namespace is not in sync with the branch, null if it is
  */
 public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
     private static final int VERSION = 1;
 
-    /** Whose turn it is. The names are stored: add, never rename. */
+    /** The cause of a failure. The names are persisted: add, never rename. */
     public enum Cause {
         /** The branch could not be fetched. */
         UNREACHABLE,
-        /** The commit is broken. */
+        /** The commit is invalid. */
         REFUSED,
         /** The first commit from a location would replace or delete items, and waits for an admin. */
         UNCONFIRMED
@@ -36,7 +36,7 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
      * Why nothing was published.
      *
      * @param commit null if none was fetched
-     * @param reason for a person
+     * @param reason human-readable
      * @param faults the first of the files or items that it is about
      */
     public record Failure(Cause cause, @Nullable Commit commit, String reason, List<FileWarning> faults) {
@@ -46,7 +46,7 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         }
     }
 
-    /** Ends a fetch or a push that has changed nothing. */
+    /** Aborts a fetch or push that has changed nothing. */
     public static final class FailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -57,12 +57,12 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
             this.failure = failure;
         }
 
-        /** Says why a repository cannot be worked with. */
+        /** For a repository that cannot be accessed. */
         public static FailedException unreachable(String reason, @Nullable Throwable cause) {
             return new FailedException(new Failure(Cause.UNREACHABLE, null, reason, List.of()), cause);
         }
 
-        /** Says why a commit is broken. */
+        /** For an invalid commit. */
         public static FailedException refused(Commit commit, String reason, List<FileWarning> faults) {
             return new FailedException(new Failure(Cause.REFUSED, commit, reason, faults), null);
         }
@@ -76,12 +76,12 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         return view.find(GitKeys.fetch(namespace)).map(stored -> read(stored.value()));
     }
 
-    /** Tells whether the source was set, or a fetch was asked for, since this one began. */
+    /** Returns whether the source was changed or a fetch was requested since this one began. */
     boolean isOutdated(ReadView view, NamespaceName namespace) {
         return view.find(GitKeys.request(namespace)).filter(request -> request.modified().value() > asOf).isPresent();
     }
 
-    /** Returns what asks for a fetch. However often that is done, one fetch answers it. */
+    /** Returns the operation that requests a fetch. Repeated requests are served by one fetch. */
     static Operation request(NamespaceName namespace) {
         return new PutKey(GitKeys.request(namespace), Value.EMPTY);
     }

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is to be said of a file of a commit.
+ * A warning or error about a file of a commit.
  *
- * @param file its path below the folder, or the name of an item that no file stands for
+ * @param file its path below the folder, or the name of an item that has no file
  * @param line from 1; 0 if it is about the whole file
  * @param column likewise
- * @param text for a person
+ * @param text human-readable
  */
 public record FileWarning(String file, int line, int column, String text) {
-    /** Most remarks that are kept of a commit. */
+    /** Maximum warnings kept per commit. */
     static final int MAX_KEPT = 100;
     static final int MAX_CHARACTERS = 600;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** A member's work with repositories, in turns: one thread for each namespace, a few in all, and a few that wait. Thread-safe. */
+/** Limits concurrent Git operations: one per namespace, a few per member, with a bounded queue. Thread-safe. */
 public final class GitAccess {
     /** Each may hold all documents of a commit in memory. */
     static final int MAX_WORKING = 4;
@@ -30,10 +30,10 @@ public final class GitAccess {
     private int waiting;
 
     /**
-     * Makes it.
+     * Creates the limiter.
      *
      * @param vault decrypts credentials
-     * @param patience how long a thread waits for its turn
+     * @param patience how long a thread waits for a slot
      */
     public GitAccess(Repositories repositories, SecretVault vault, Duration patience) {
         this.repositories = repositories;
@@ -42,7 +42,7 @@ public final class GitAccess {
     }
 
     /**
-     * Does something when its turn has come.
+     * Runs work once a slot for the namespace is free.
      *
      * @throws GitUnavailableException if that takes too long, or too many wait
      */
@@ -57,7 +57,7 @@ public final class GitAccess {
         }
     }
 
-    /** Fetches a branch, for a thread whose turn it is. */
+    /** Fetches a branch. The calling thread must hold the namespace's slot. */
     Branch fetch(NamespaceName namespace, GitSource source) {
         try {
             GitCredentials credentials = GitCredentials.open(vault, namespace, source);
@@ -80,7 +80,7 @@ public final class GitAccess {
         }
     }
 
-    /** Waits for something other than the store, and lets other heavy work compute meanwhile. */
+    /** Runs blocking work other than a store call, releasing the thread's CPU slot meanwhile. */
     static <T> T idle(Supplier<T> wait) {
         if (!(Thread.currentThread() instanceof PausingThread thread)) {
             return wait.get();

@@ -15,24 +15,25 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets of a source; each is empty if there is none. They are stored encrypted by the namespace's data key, and told to nobody.
+ * The credentials of a Git source; each is empty if unset. Stored encrypted with the namespace's data key and never
+ * exposed.
  *
  * @param password or token, for HTTP
  * @param privateKey the deploy key, for SSH
- * @param webhookSecret what the repository's host proves its calls with
+ * @param webhookSecret authenticates webhook calls from the repository's host
  */
 public record GitCredentials(String password, String privateKey, String webhookSecret) {
     static final GitCredentials NONE = new GitCredentials("", "", "");
 
     private static final int VERSION = 1;
     private static final int MAX_CHARACTERS = 16 * 1024;
-    /** Anybody may try secrets at the webhook, as often as they like. */
+    /** Webhook calls are not rate limited, so the secret must resist guessing. */
     private static final int MIN_WEBHOOK_CHARACTERS = 16;
 
-    /** What an admin says of the secrets: null keeps one, and an empty text drops it. */
+    /** An update of the credentials: null keeps a value, and an empty string removes it. */
     public record Update(@Nullable String password, @Nullable String privateKey, @Nullable String webhookSecret) {
 
-        /** Refuses what cannot be with {@link InvalidArgumentException}. */
+        /** Rejects invalid values with {@link InvalidArgumentException}. */
         public Update {
             check("password", password, 1);
             check("privateKey", privateKey, 1);
@@ -58,7 +59,7 @@ public record GitCredentials(String password, String privateKey, String webhookS
         }
     }
 
-    /** No item can have this name, so nobody can have the credentials decrypted as part of a document. */
+    /** Not a valid item name, so the credentials cannot be decrypted by pasting them into a document. */
     static SecretPlace place(NamespaceName namespace) {
         return new SecretPlace(namespace, "(git)");
     }

@@ -32,15 +32,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Refuses changes in a namespace that follows Git, or pushes them as one commit on top of the applied one. The repository comes first:
- * if the member dies in between, the next fetch publishes the commit. May be used by any thread of any member.
+ * Rejects changes in a Git-backed namespace, or pushes them as one commit on top of the applied one. The push comes
+ * first: if the member crashes before storing, the next fetch publishes the commit. Thread-safe; runs on any member.
  */
 public final class GitEdits implements Upstream {
     private final Store store;
     private final GitAccess access;
     private final GitMetrics metrics;
 
-    /** Makes it. */
     public GitEdits(Store store, GitAccess access, GitMetrics metrics) {
         this.store = store;
         this.access = access;
@@ -113,7 +112,7 @@ public final class GitEdits implements Upstream {
         List<Operation> operations = new ArrayList<>(files.tracking());
         operations.add(new PutKey(GitKeys.applied(namespace),
                 new AppliedCommit(source.location(), commit, first.publishedAt(), applied.notes()).toValue()));
-        // It ends the complaint of an earlier fetch, if there is one.
+        // A new fetch clears the failure of an earlier one, if any.
         operations.add(Fetch.request(namespace));
         return new Pushed(commit::comment, unchanged, operations);
     }
@@ -126,7 +125,7 @@ public final class GitEdits implements Upstream {
         return comments.isEmpty() ? "Change " + items : comments;
     }
 
-    /** The commit is in the repository by now, so no failure may say that nothing has changed. */
+    /** The commit is already pushed, so a failure must be reported as an unknown outcome. */
     private static TxnResult publish(NamespaceName namespace, Pushed pushed, Function<Pushed, TxnResult> storing) {
         OutcomeUnknownException unknown = new OutcomeUnknownException("The repository has the change, and namespace "
                 + namespace + " gets it from there");

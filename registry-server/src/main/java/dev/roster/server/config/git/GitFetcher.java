@@ -46,14 +46,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the branch of a namespace and publishes its head. May be used by any thread of any member; waits for the repository and the
- * store.
+ * Fetches a namespace's branch and publishes its head. Thread-safe; runs on any member and blocks on the repository and
+ * the store.
  *
- * <p>What a fetch finds is stored only if source, applied commit and last fetch are as they were <em>before it began</em>. So a slow
- * fetch never overwrites what a later one has found, even when the branch is forced back to where it was.
+ * <p>A result is stored only if the source, the applied commit and the last fetch are unchanged since <em>before the
+ * fetch began</em>. So a slow fetch never overwrites a later one, even if the branch is force-pushed back.
  */
 public final class GitFetcher {
-    /** Each attempt fails only because another one has succeeded, or the source was set. */
+    /** An attempt fails only if another one succeeded or the source was changed. */
     private static final int MAX_ATTEMPTS = 4;
     private static final Caller REPOSITORY = new Caller("(git)", Role.EDITOR, Caller.Means.NONE, "(git)", null);
     private static final Logger log = LoggerFactory.getLogger(GitFetcher.class);
@@ -67,9 +67,9 @@ public final class GitFetcher {
     private final GitMetrics metrics;
 
     /**
-     * Makes it.
+     * Creates the fetcher.
      *
-     * @param random names what is put before a large transaction
+     * @param random generates ids for the parts of a large transaction
      */
     public GitFetcher(Store store, GitAccess access, ConfigReleases releases, AuditLog audit, AuditStamp stamp,
             LongSupplier random,
@@ -84,9 +84,9 @@ public final class GitFetcher {
     }
 
     /**
-     * Fetches now. A repository that cannot be reached and a broken commit are no exceptions: {@link GitSources#get} tells of them.
+     * Fetches now. An unreachable repository or invalid commit does not throw; {@link GitSources#get} reports it.
      *
-     * @param confirmed id of a commit that may replace and delete the items that are there, null for none
+     * @param confirmed id of a commit that may replace and delete existing items, null for none
      * @throws GitUnavailableException if this member is too busy
      */
     public void fetch(Caller caller, NamespaceName namespace, @Nullable String confirmed) {
@@ -127,10 +127,10 @@ public final class GitFetcher {
             this.lastFailure = Fetch.find(view, namespace).map(Fetch::failure).orElse(null);
         }
 
-        /** Returns the outcome as metrics name it, empty if somebody else was first. */
+        /** Returns the outcome as its metric tag, empty if a concurrent change won. */
         Optional<String> make(@Nullable String confirmed) {
             try (Branch branch = access.fetch(namespace, source)) {
-                // The view from before may have been compacted while the repository took its time.
+                // The earlier view may have been compacted during the fetch.
                 ReadView now = requireUnchanged(store.view());
                 Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
                         .filter(one -> one.location().equals(source.location()));
@@ -186,7 +186,7 @@ public final class GitFetcher {
             if (difference.changes().isEmpty()) {
                 return propose(unchanged, further).succeeded();
             }
-            // No user has a name with brackets, so an author cannot pass for one.
+            // User names cannot contain parentheses, so a commit author cannot impersonate a user.
             ChangePlan plan = new ChangePlan((head.author() + " (git)").strip(), difference.changes(), unchanged,
                     _ -> further,
                     ChangePlan.Size.PARTS);
@@ -222,7 +222,7 @@ public final class GitFetcher {
         }
     }
 
-    /** Ends an attempt that another one has overtaken; never leaves this class. */
+    /** Aborts an attempt that lost to a concurrent change; never leaves this class. */
     private static final class OvertakenException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

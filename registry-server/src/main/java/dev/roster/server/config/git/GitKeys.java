@@ -8,7 +8,7 @@ import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The keys of namespaces that follow Git, see the package's description. */
+/** The store keys of Git-backed namespaces; see the package documentation. */
 final class GitKeys {
     static final String PARTS = "config/git/parts/";
     private static final String FILE = "config/git/file/";
@@ -40,7 +40,7 @@ final class GitKeys {
         return text.substring(text.indexOf('/', FILE.length()) + 1);
     }
 
-    /** Returns what holds as long as keys are as a view shows them. */
+    /** Returns the compares that hold while the keys are unchanged. */
     static List<Compare> unchanged(ReadView view, Key... keys) {
         return Stream.of(keys).map(key -> view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
                 .orElseGet(() -> Compare.absent(key))).toList();

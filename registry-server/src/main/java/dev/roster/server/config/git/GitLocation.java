@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *
  * @param url of the repository, without a password
  * @param branch name of the branch, without {@code refs/heads/}
- * @param folder what is taken as the top, empty for the top of the repository
- * @param searchPaths where applications have their documents beside the top, as Config server is told; later ones win
+ * @param folder the folder used as the root, empty for the repository root
+ * @param searchPaths further folders with documents, as in Config server's search paths; later ones win
  */
 public record GitLocation(String url, String branch, String folder, List<String> searchPaths) {
     private static final int MAX_CHARACTERS = 512;
@@ -27,11 +27,11 @@ public record GitLocation(String url, String branch, String folder, List<String>
     private static final Pattern URL = Pattern
             .compile("(?:https?://|ssh://" + USER + ")" + HOST + "(?::(?<port>[0-9]{1,5}))?/" + PATH);
     private static final Pattern SHORT_SSH = Pattern.compile(USER + HOST + ":(?!-)" + PATH);
-    /** Would lead out of what an allowed beginning of URLs stands for. */
+    /** A {@code ..} could escape an allowed URL prefix. */
     private static final Pattern UPWARDS = Pattern.compile("(?i)(\\.|%2e){2}");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+#@-]*");
 
-    /** Refuses what cannot be with {@link InvalidArgumentException}. */
+    /** Rejects invalid values with {@link InvalidArgumentException}. */
     public GitLocation {
         searchPaths = List.copyOf(searchPaths);
         var _ = host(url);
@@ -52,7 +52,7 @@ public record GitLocation(String url, String branch, String folder, List<String>
                 && Stream.of(text.split("/", -1)).allMatch(NAME.asMatchPredicate());
     }
 
-    /** Tells whether the repository is reached by SSH, and not by HTTP. */
+    /** Returns whether the repository is reached by SSH, and not by HTTP. */
     public boolean usesSsh() {
         return !url.startsWith("https://") && !url.startsWith("http://");
     }
@@ -67,7 +67,7 @@ public record GitLocation(String url, String branch, String folder, List<String>
         Matcher parts = (isShort ? SHORT_SSH : URL).matcher(url);
         if (url.length() > MAX_CHARACTERS || !parts.matches() || UPWARDS.matcher(url).find()
                 || (!isShort && parts.group("port") != null && Integer.parseInt(parts.group("port")) > MAX_PORT)) {
-            // What stands before an @ may be a token.
+            // The part before an @ may be a token, so do not echo it.
             throw new InvalidArgumentException("url", url.contains("@") ? null : url,
                     "https://host/path without credentials, ssh://user@host/path or user@host:path");
         }

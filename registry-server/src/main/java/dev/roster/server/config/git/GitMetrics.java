@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts what this member does with repositories, and shows how the namespaces that follow one stand. Thread-safe. */
+/** Metrics of this member's Git operations and of the state of Git-backed namespaces. Thread-safe. */
 public final class GitMetrics {
     private final AtomicInteger following = new AtomicInteger();
     private final AtomicInteger failing = new AtomicInteger();

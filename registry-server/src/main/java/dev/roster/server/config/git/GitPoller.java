@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the leader begin the fetches that are due. Two members that both take themselves for the leader only waste a fetch. */
+/** Starts due fetches on the leader. If two members both believe they lead, that only wastes a fetch. */
 public final class GitPoller {
-    /** One turn is left for people. */
+    /** Leaves one slot for user requests. */
     private static final int MAX_RUNNING = GitAccess.MAX_WORKING - 1;
-    /** Hosts that are away may take the whole timeout at every poll, so one turn is left for those that answer. */
+    /** Unreachable hosts may use the whole timeout on every poll, so one slot is reserved for reachable ones. */
     private static final int MAX_UNREACHABLE = MAX_RUNNING - 1;
-    /** Pause after a fetch of which nothing could be stored, so that it is still due. */
+    /** Back-off after a fetch whose result could not be stored and which is therefore still due. */
     private static final Duration REST = Duration.ofSeconds(15);
     private static final Logger log = LoggerFactory.getLogger(GitPoller.class);
 
@@ -43,9 +43,9 @@ public final class GitPoller {
     private final Map<NamespaceName, Instant> resting = new ConcurrentHashMap<>();
 
     /**
-     * Makes it; nothing happens until {@link #round} is called.
+     * Creates the poller; nothing happens until {@link #round} is called.
      *
-     * @param threads run the fetches, so that a repository that hangs holds up no other
+     * @param threads runs the fetches, so that a hanging repository blocks no other
      */
     public GitPoller(Store store, GitAccess access, GitFetcher fetcher, BooleanSupplier leads, Executor threads,
             InstantSource clock,
@@ -59,7 +59,7 @@ public final class GitPoller {
         this.metrics = metrics;
     }
 
-    /** Begins what is due, first what has waited longest. For one thread. */
+    /** Starts the fetches that are due, longest waiting first. Call from one thread. */
     public void round() {
         Set<NamespaceName> busy = Set.copyOf(running);
         ReadView view = store.view();
@@ -98,7 +98,7 @@ public final class GitPoller {
                 || hasPassed(GitSource.get(view, namespace).settings().pollInterval(), last.at());
     }
 
-    /** A time far ahead is of a clock that was wrong, and is not waited for. */
+    /** A timestamp far in the future comes from a wrong clock and is not waited for. */
     private boolean hasPassed(Duration pause, Instant since) {
         return Duration.between(since, clock.instant()).abs().compareTo(pause) >= 0;
     }
@@ -111,7 +111,7 @@ public final class GitPoller {
             } catch (ConfigException e) {
                 log.debug("Namespace {} was not fetched: {}", namespace, e.getMessage());
             } catch (RuntimeException e) {
-                // The edge of a thread.
+                // Top of the thread: nothing above handles this.
                 resting.put(namespace, clock.instant());
                 metrics.countFetch("failed");
                 log.warn("The fetch of namespace {} has failed and is tried again", namespace, e);

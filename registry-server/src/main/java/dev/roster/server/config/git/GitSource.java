@@ -18,26 +18,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a namespace follows.
+ * The Git repository that backs a namespace.
  *
  * @param publicKey of the deploy key, as a line of {@code authorized_keys}; empty for HTTP
  * @param sealed the {@link GitCredentials} as a plain text with one encrypted secret, empty if there are none
- * @param number 1 at first, and one more each time that it is set
+ * @param number starts at 1, incremented on each update
  */
 public record GitSource(Settings settings, String publicKey, boolean hasPassword, boolean hasWebhook, String sealed,
         long number) {
     private static final int VERSION = 1;
 
-    /** What becomes of changes that are made in Roster. The names are stored: add, never rename. */
+    /** How changes made in Roster are handled. The names are persisted: add, never rename. */
     public enum Edits {
         REFUSE, COMMIT
     }
 
     /**
-     * What an admin says of it, apart from secrets.
+     * The settings of a source, without its secrets.
      *
      * @param username for HTTP, empty if the host does not care
-     * @param hostKeys fingerprints of the keys that an SSH host may show; lines of {@code known_hosts} are turned into these
+     * @param hostKeys fingerprints of the accepted SSH host keys; {@code known_hosts} lines are converted to
+     *     fingerprints
      * @param pollInterval from one fetch to the next when no webhook calls
      */
     public record Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
@@ -50,7 +51,7 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
         private static final Pattern KEY_LINE = Pattern
                 .compile("(?:[^@\\s]\\S* )?(?:ssh|ecdsa)-\\S+ (AAAA[A-Za-z0-9+/]{40,4096})=*(?: .*)?");
 
-        /** Refuses what cannot be with {@link InvalidArgumentException}. */
+        /** Rejects invalid values with {@link InvalidArgumentException}. */
         public Settings {
             if (!USERNAME.matcher(username).matches()) {
                 throw new InvalidArgumentException("username", null, "at most 128 characters without a colon");

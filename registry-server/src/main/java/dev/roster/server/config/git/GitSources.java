@@ -33,9 +33,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sets and shows what namespaces follow. Reaches no repository. May be used by any thread; changes wait for the store. */
+/** Manages the Git sources of namespaces. Never contacts a repository. Thread-safe; writes block on the store. */
 public final class GitSources {
-    /** Most namespaces that follow a repository: each has a clone on the disk, and is polled. */
+    /** Maximum Git-backed namespaces; each has a clone on disk and is polled. */
     private static final int MAX_SOURCES = 256;
 
     private final Store store;
@@ -43,7 +43,7 @@ public final class GitSources {
     private final Repositories repositories;
 
     /**
-     * How a namespace stands.
+     * The sync status of a namespace.
      *
      * @param applied null until a commit is published
      * @param files how many that commit has
@@ -53,7 +53,6 @@ public final class GitSources {
     public record SourceStatus(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
             boolean isPending) {}
 
-    /** Makes it, with the vault that encrypts credentials. */
     public GitSources(Store store, SecretVault vault, Repositories repositories) {
         this.store = store;
         this.vault = vault;
@@ -61,15 +60,16 @@ public final class GitSources {
     }
 
     /**
-     * Tells how a namespace stands in this member's replica. Only those who may read all its items are told of files and messages.
+     * Returns a namespace's status from the local replica. Files and messages are shown only to callers who may read
+     * all its items.
      *
-     * @throws NotFollowingException if it follows nothing
+     * @throws NotFollowingException if it has no Git source
      */
     public SourceStatus get(Caller caller, NamespaceName namespace) {
         return find(caller, namespace).orElseThrow(() -> new NotFollowingException(namespace));
     }
 
-    /** Tells the same, empty if it follows nothing. */
+    /** Returns a namespace's status, empty if it has no Git source. */
     public Optional<SourceStatus> find(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         boolean seesAll = caller.may(Role.READER, AccessScope.every(Kind.ITEMS, namespace));
@@ -99,9 +99,9 @@ public final class GitSources {
     }
 
     /**
-     * Has a namespace follow a repository, and asks for a fetch. It is for admins of the whole cluster, since members call the URL.
+     * Sets a namespace's Git source and requests a fetch. Requires a cluster admin, since members connect to the URL.
      *
-     * @param expectedNumber that of the source which the caller has seen, 0 for none
+     * @param expectedNumber number of the source that the caller has seen, 0 for none
      * @throws GitMismatchException if it has another
      */
     public void set(Caller caller, NamespaceName namespace, long expectedNumber, Settings settings,
@@ -118,7 +118,7 @@ public final class GitSources {
             GitCredentials credentials = fitted(secrets.applyTo(kept(namespace, before, settings)),
                     settings.location());
             String publicKey = settings.location().usesSsh() ? repositories.publicKey(credentials.privateKey()) : "";
-            // An older member would take edits that the repository never sees.
+            // An older member would accept edits that never reach the repository.
             Outcome.await(store.agreeOn(DataVersion.ORIGINS));
             SecretVault.Sealed sealed = credentials.seal(vault, view, namespace);
             GitSource next = new GitSource(settings, publicKey, !credentials.password().isEmpty(),
@@ -130,7 +130,7 @@ public final class GitSources {
         });
     }
 
-    /** Refuses a namespace in which commits could not be published, and returns what holds as long as they can. */
+    /** Checks that commits can be published in a namespace, and returns the compares that keep it so. */
     private static List<Compare> requireFree(ReadView view, NamespaceName namespace) {
         if (view.count(GitMark.all()) >= MAX_SOURCES) {
             throw new InvalidArgumentException("namespace", namespace,
@@ -148,7 +148,7 @@ public final class GitSources {
                 new Compare(GrayMark.all(namespace), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null));
     }
 
-    /** What was given for one URL is never shown to another. */
+    /** Credentials given for one URL are never sent to another. */
     private GitCredentials kept(NamespaceName namespace, @Nullable GitSource before, Settings settings) {
         if (before == null) {
             return GitCredentials.NONE;
@@ -172,9 +172,9 @@ public final class GitSources {
     }
 
     /**
-     * Ends the following. The items stay, and can be edited again; the credentials are gone.
+     * Removes the Git source and its credentials. The items stay and can be edited again.
      *
-     * @throws NotFollowingException if it follows nothing
+     * @throws NotFollowingException if it has no Git source
      */
     public void remove(Caller caller, NamespaceName namespace) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);

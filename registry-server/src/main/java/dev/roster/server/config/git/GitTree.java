@@ -8,7 +8,7 @@ import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
 
-/** The files of the commit that a namespace has, at one revision. Checks no access. May be used as long as its view of the store. */
+/** The files of a namespace's applied commit, at one revision. Checks no access. Valid as long as its store view. */
 public final class GitTree {
     /** Longest path of a file; in UTF-8 it fits a key. */
     static final int MAX_PATH_CHARACTERS = 512;
@@ -23,17 +23,17 @@ public final class GitTree {
         this.applied = applied;
     }
 
-    /** Returns the files of a namespace, empty if it follows no repository or has no commit yet. */
+    /** Returns the files of a namespace, empty if it is not Git-backed or has no commit yet. */
     public static Optional<GitTree> find(ReadView view, NamespaceName namespace) {
         return AppliedCommit.find(view, namespace).map(applied -> new GitTree(view, namespace, applied));
     }
 
-    /** Returns those of all namespaces that have a commit, by namespace. */
+    /** Returns the trees of all namespaces that have a commit, ordered by namespace. */
     public static List<GitTree> all(ReadView view) {
         return GitMark.following(view).stream().flatMap(namespace -> find(view, namespace).stream()).toList();
     }
 
-    /** Returns why a namespace that follows a repository has neither a commit nor items; empty for any other. It names no URL or file. */
+    /** Returns why a Git-backed namespace has neither a commit nor items, else empty. Reveals no URL or file. */
     public static Optional<String> whyMissing(ReadView view, NamespaceName namespace) {
         if (view.find(GitMark.of(namespace)).isEmpty() || view.find(GitKeys.applied(namespace)).isPresent()
                 || !new ConfigView(view).itemKeys(namespace, null, _ -> true, 1).isEmpty()) {

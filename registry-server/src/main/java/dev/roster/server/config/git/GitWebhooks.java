@@ -18,8 +18,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the calls by which hosts of repositories tell of pushes. A call only asks for a fetch, and nothing that it says is believed: one
- * that is lost, repeated or late does no harm. May be used by any thread; waits for the store.
+ * Handles push webhooks from Git hosts. A call only requests a fetch and its payload is not used, so lost, repeated or
+ * late calls are harmless. Thread-safe; blocks on the store.
  */
 public final class GitWebhooks {
     private static final String HMAC = "HmacSHA256";
@@ -28,7 +28,6 @@ public final class GitWebhooks {
     private final SecretVault vault;
     private final GitMetrics metrics;
 
-    /** Makes it, with the vault that decrypts the secrets of webhooks. */
     public GitWebhooks(Store store, SecretVault vault, GitMetrics metrics) {
         this.store = store;
         this.vault = vault;
@@ -36,11 +35,11 @@ public final class GitWebhooks {
     }
 
     /**
-     * Tells whether a call proves that it knows the secret.
+     * Authenticates a webhook call by signature or token.
      *
      * @param signature HMAC-SHA256 of the body in hexadecimal, null if there is none
      * @param token the secret itself, null if there is none
-     * @return false alike for a wrong proof and for a namespace without a webhook
+     * @return false both for wrong credentials and for a namespace without a webhook
      */
     public boolean verify(NamespaceName namespace, byte[] body, @Nullable String signature, @Nullable String token) {
         boolean isProven = GitSource.find(store.view(), namespace).filter(GitSource::hasWebhook)
@@ -50,7 +49,7 @@ public final class GitWebhooks {
         return isProven;
     }
 
-    /** Has the leader fetch, for a call that was {@linkplain #verify verified}. */
+    /** Requests a fetch by the leader. The call must have been {@linkplain #verify verified}. */
     public void requestFetch(NamespaceName namespace) {
         Outcome.await(store.commit(Txn.when(List.of(Compare.exists(GitMark.of(namespace))), Fetch.request(namespace))));
     }

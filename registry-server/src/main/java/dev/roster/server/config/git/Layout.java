@@ -20,12 +20,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each file the name of an item. A <em>document</em> is YAML or properties where Config server looks for them; it gets the name
- * that Roster's own clients ask for, such as {@code orders-dev}. Of several with one name, the one that Config server prefers gets it. All
- * other files are called by their path, with dots for slashes.
+ * Maps files to item names. A <em>document</em> is a YAML or properties file where Config server looks for one; it gets
+ * the name that Roster's own clients request, such as {@code orders-dev}. If several claim one name, Config server's
+ * precedence decides. All other files are named by their path, with dots for slashes.
  */
 final class Layout {
-    /** Extensions of documents, the one that wins first. */
+    /** Extensions of documents, highest precedence first. */
     private static final List<String> EXTENSIONS = List.of("properties", "yml", "yaml");
     private static final NameForm ITEM_NAME = NameForm.of("._-", 128);
     private static final int MAX_READABLE_CHARACTERS = 100;
@@ -37,10 +37,10 @@ final class Layout {
     private final String branch;
 
     /**
-     * What a file becomes.
+     * The item that a file maps to.
      *
-     * @param format what its extension says
-     * @param wanted the name that it asks for as a document, null if it is none
+     * @param format derived from its extension
+     * @param wanted the name that it claims as a document, null if it is not one
      */
     record Slot(ItemName item, DocumentFormat format, @Nullable String wanted) {
         boolean isDocument() {
@@ -48,7 +48,7 @@ final class Layout {
         }
     }
 
-    /** The name that a document asks for, and what ranks it. The top folder is search path -1. */
+    /** A document's claim to a name, with its ranking criteria. The root folder is search path -1. */
     private record Claim(String path, String name, int searchPath, boolean isShared, int extension) {}
 
     Layout(GitLocation location) {
@@ -56,7 +56,7 @@ final class Layout {
         this.branch = location.branch();
     }
 
-    /** Returns what each file becomes, by path. It depends on the paths alone, and not on their order. */
+    /** Maps each path to its item. The result depends only on the set of paths, not on their order. */
     Map<String, Slot> of(Collection<String> paths) {
         Map<String, Slot> slots = new HashMap<>();
         Map<String, String> wanted = new HashMap<>();

@@ -9,47 +9,47 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The way to Git repositories. One thread at a time works with that of a namespace, which {@link GitAccess} sees to. What fails on the way
- * is a {@link Fetch.FailedException}, in words for a person.
+ * Access to Git repositories. {@link GitAccess} ensures that one thread at a time uses a namespace's repository.
+ * Failures are thrown as {@link Fetch.FailedException} with a human-readable message.
  */
 public interface Repositories {
 
-    /** Refuses a location that this member's settings rule out, as an invalid argument. Asks no network. */
+    /** Rejects a location that this member's settings forbid, as an invalid argument. Uses no network. */
     void requireAllowed(GitLocation location);
 
     /** Returns a new private key for SSH. */
     String newPrivateKey();
 
-    /** Returns the public half of a key, and refuses one that cannot be read as an invalid argument. */
+    /** Returns the public key of a private key; rejects an unreadable one as an invalid argument. */
     String publicKey(String privateKey);
 
     /** Fetches the last commit of a branch, within a bounded time. */
     Branch fetch(NamespaceName namespace, Settings settings, GitCredentials credentials);
 
-    /** Returns the namespaces of which something is kept on the disk. */
+    /** Returns the namespaces that have a clone on disk. */
     Set<NamespaceName> cached();
 
-    /** Drops what is kept for a namespace. */
+    /** Deletes a namespace's clone. */
     void forget(NamespaceName namespace);
 
     /** A branch as it was fetched. Paths are below the folder of the location. */
     interface Branch extends AutoCloseable {
         Commit head();
 
-        /** Lists the files that are not hidden, no more than a number; none if the folder is not there. */
+        /** Lists up to {@code limit} files that are not hidden; none if the folder does not exist. */
         List<Entry> files(int limit);
 
-        /** Returns the content of a plain file, empty if it is larger than that. */
+        /** Returns the content of a regular file, empty if it exceeds {@code maxBytes}. */
         Optional<byte[]> read(Entry file, int maxBytes);
 
         /** Returns the id that Git gives to a content. */
         String blobId(String content);
 
         /**
-         * Adds a commit to the branch, if nobody else has since it was fetched.
+         * Pushes a commit, unless the branch has moved since it was fetched.
          *
          * @param written texts by path
-         * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if it was sent, and no answer came
+         * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if it was sent but no response came
          */
         Commit push(Map<String, String> written, Set<String> deleted, String author, String message, Instant at);
 

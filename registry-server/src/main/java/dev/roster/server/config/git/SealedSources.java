@@ -9,7 +9,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.Optional;
 
-/** The credentials of repositories, for those who rotate keys. */
+/** Exposes the credentials of Git sources to key rotation. */
 public final class SealedSources implements SealedRecords {
     @Override
     public KeyRange range(NamespaceName namespace) {

@@ -13,7 +13,8 @@ import java.util.Map;
  * A file of the applied commit.
  *
  * @param item which holds its text
- * @param blob Git's id of its content: encrypted secrets cannot be compared, and files that have not changed need not be read
+ * @param blob Git's id of its content: encrypted secrets cannot be compared, and files that have not changed need not
+ *     be read
  */
 record TrackedFile(ItemName item, String blob) {
     private static final int VERSION = 1;

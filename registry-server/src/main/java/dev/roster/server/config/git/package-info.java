@@ -1,13 +1,13 @@
 /**
- * Namespaces that follow a branch of a Git repository. Each commit that is fetched is published by one transaction, or refused whole.
- * Knows no library of Git and no HTTP.
+ * Namespaces backed by a branch of a Git repository. Each fetched commit is published in one transaction or rejected as
+ * a whole. Independent of any Git library and of HTTP.
  *
  * <p>Keys, each below {@code config/git/}:
  * <ul>
- * <li>{@code source/<namespace>}: what it follows, with the credentials encrypted
- * <li>{@code applied/<namespace>}: the commit that its items are of
+ * <li>{@code source/<namespace>}: the repository settings, with encrypted credentials
+ * <li>{@code applied/<namespace>}: the commit that the items reflect
  * <li>{@code file/<namespace>/<path>}: item and blob of each file of that commit
- * <li>{@code fetch/<namespace>}: what came of the last fetch
+ * <li>{@code fetch/<namespace>}: the result of the last fetch
  * <li>{@code request/<namespace>}: written to ask for a fetch
  * <li>{@code parts/<lease>/<part>}: a large transaction while it is prepared
  * </ul>

@@ -12,23 +12,23 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells those who follow the store what steps of gray releases mean for a client. */
+/** Key ranges and event decoding for store watches on gray releases. */
 public final class GrayChanges {
     private GrayChanges() {}
 
-    /** Returns what to follow to learn of gray releases of an item. */
+    /** Returns the range to watch for an item's gray releases. */
     public static KeyRange range(ItemKey item) {
         return KeyRange.of(GrayMark.of(item));
     }
 
-    /** Returns the item whose gray release a change is of, empty if the key is another one. */
+    /** Returns the item of a gray release event, empty for other keys. */
     public static Optional<ItemKey> item(KeyEvent event) {
         return GrayMark.all().contains(event.key()) ? Optional.of(GrayMark.item(event.key())) : Optional.empty();
     }
 
     /**
-     * Returns what a change of a gray release means for a client: it gets the version, or the one before back. Empty if it has
-     * what it had. When the gray release has ended by publication, that tells itself and this must not be asked.
+     * Returns the client's new version after a gray release event: the staged one or the base version again; empty if
+     * unchanged. Must not be called for a promotion, which has its own version event.
      *
      * @param view a view of that revision or a later one: versions never change
      */
@@ -44,7 +44,7 @@ public final class GrayChanges {
         return before != null && had && !has ? status(item, before.baseVersion(), view) : Optional.empty();
     }
 
-    /** Returns what to follow to learn of the end of any gray release. */
+    /** Returns the range to watch for the end of any gray release. */
     public static KeyRange ended() {
         return GrayReleases.GrayKeys.allEnded();
     }

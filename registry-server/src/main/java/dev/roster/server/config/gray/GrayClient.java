@@ -9,27 +9,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks for configuration, as far as gray releases care.
+ * The attributes of a client that gray releases select on.
  *
- * @param instance id of the instance, 1 to 128 letters, digits, dots, colons, hyphens and underscores; null if not said
+ * @param instance the instance id, 1 to 128 letters, digits, dots, colons, hyphens and underscores; null if not given
  * @param address IP address, null if not known
- * @param labels what else is known, at most {@value #MAX_LABELS}
+ * @param labels at most {@value #MAX_LABELS}
  */
 public record GrayClient(@Nullable String instance, @Nullable String address, Map<String, String> labels) {
 
-    /** Most labels of a client, and of a step. */
+    /** Maximum labels of a client or a step. */
     public static final int MAX_LABELS = 20;
 
-    /** Longest value of a label. */
     public static final int MAX_LABEL_CHARACTERS = 128;
 
-    /** Nobody whom a gray release chooses. */
+    /** A client that no gray release selects. */
     public static final GrayClient UNKNOWN = new GrayClient(null, null, Map.of());
 
     private static final Pattern INSTANCE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._/-]{0,61}[A-Za-z0-9])?");
 
-    /** Refuses other forms with {@link InvalidArgumentException}, fields {@code instance}, {@code address}, {@code labels}. */
+    /** Rejects invalid attributes with {@link InvalidArgumentException}, naming the field. */
     public GrayClient {
         if (instance != null) {
             checkInstance("instance", instance);
@@ -41,7 +40,7 @@ public record GrayClient(@Nullable String instance, @Nullable String address, Ma
         labels = Map.copyOf(labels);
     }
 
-    /** Returns a client that is known by its address, which is also its instance. What has no allowed form is left out. */
+    /** Returns a client whose address is also its instance id. Invalid attributes are dropped. */
     public static GrayClient at(String address, Map<String, String> labels) {
         Map<String, String> allowed = labels.entrySet().stream()
                 .filter(label -> LABEL.matcher(label.getKey()).matches()
@@ -87,7 +86,7 @@ public record GrayClient(@Nullable String instance, @Nullable String address, Ma
         }
     }
 
-    /** Tells whether the address is known and in one of some ranges. */
+    /** Returns whether the address is known and in one of some ranges. */
     boolean isIn(Iterable<AddressRange> ranges) {
         if (address != null) {
             byte[] bytes = parse(address);

@@ -27,19 +27,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves gray releases on when a step has baked, and takes them back when applications report that they do not fit. Done by the
- * member that leads; its replica is the newest, and the store sees to it that what two members do in doubt happens once.
- * {@link #round} is to be called about once a second, by one thread; it waits for the store.
+ * Advances gray releases when a step has baked, and rolls them back when applications report problems. Runs on the
+ * leader, whose replica is the newest; if two members both act, the store's compares let only one succeed. Call
+ * {@link #round} about once a second from one thread; it blocks on the store.
  *
- * <p>A member that has just begun to lead rolls back at once, but waits for {@link #SETTLE} before it moves anything on:
- * applications that had reported to the leader before need that long to report anew.
+ * <p>A new leader rolls back immediately but waits for {@link #SETTLE} before advancing, because applications that
+ * reported to the previous leader need time to report again.
  */
 public final class GrayDriver {
 
-    /** How long a member leads before it moves a gray release on. Clients report again within a second of a new connection. */
+    /** How long a new leader waits before advancing. Clients report again within a second of reconnecting. */
     static final Duration SETTLE = Duration.ofSeconds(15);
 
-    /** Most gray releases that are looked at. */
+    /** Maximum gray releases evaluated per round. */
     private static final int MAX_OF_A_ROUND = 1_000;
 
     private static final int MAX_DETAIL_CHARACTERS = 500;
@@ -56,7 +56,7 @@ public final class GrayDriver {
     private volatile int running;
 
     /**
-     * Makes it; nothing happens until {@link #round} is called.
+     * Creates the driver; nothing happens until {@link #round} is called.
      *
      * @param leads whether this member leads
      * @param clock compared with the times of steps
@@ -77,7 +77,7 @@ public final class GrayDriver {
                 .description("Gray releases that this member, which leads, looks after").register(meters);
     }
 
-    /** Looks at every gray release. What the store cannot do now is done in a later round. */
+    /** Evaluates every gray release. After a store failure it is retried in a later round. */
     public void round() {
         Instant now = clock.instant();
         if (!leads.getAsBoolean()) {
@@ -99,7 +99,7 @@ public final class GrayDriver {
             } catch (GrayException | ConfigException | StoreException e) {
                 log.debug("Gray release {} of {} is looked at again", release.version(), release.item(), e);
             } catch (RuntimeException e) {
-                // The edge of a thread: one that fails in a way not foreseen must not keep the others.
+                // An unexpected failure of one gray release must not block the others.
                 log.error("Gray release {} of {} cannot be looked after", release.version(), release.item(), e);
             }
         }
@@ -122,7 +122,7 @@ public final class GrayDriver {
                 && count.applied() >= plan.minClients();
     }
 
-    /** Returns why a gray release is to be rolled back, null if nothing speaks against it. */
+    /** Returns the reason to roll a gray release back, null if there is none. */
     private @Nullable String fault(GrayRelease release, Count count) {
         GrayPlan plan = release.plan();
         if (exceeds(count.failed(), count.fetched(), plan.maxErrorPercentage())) {

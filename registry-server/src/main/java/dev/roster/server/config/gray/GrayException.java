@@ -3,7 +3,7 @@ package dev.roster.server.config.gray;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.gray.GrayRelease.Status;
 
-/** Why something was not done with a gray release. Nothing was changed. */
+/** An operation on a gray release failed. Nothing was changed. */
 public abstract sealed class GrayException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,6 @@ public abstract sealed class GrayException extends RuntimeException {
         this.version = version;
     }
 
-    /** Returns the item. */
     public ItemKey item() {
         return item;
     }
@@ -26,7 +25,7 @@ public abstract sealed class GrayException extends RuntimeException {
         return version;
     }
 
-    /** The gray release is not as those have seen it who want to change it. */
+    /** The gray release was modified since the caller read it. */
     public static final class GrayReleaseMismatchException extends GrayException {
         private static final long serialVersionUID = 1L;
 
@@ -37,7 +36,6 @@ public abstract sealed class GrayException extends RuntimeException {
             this.currentNumber = currentNumber;
         }
 
-        /** Returns the number that it has. */
         public long currentNumber() {
             return currentNumber;
         }
@@ -52,7 +50,7 @@ public abstract sealed class GrayException extends RuntimeException {
         }
     }
 
-    /** The gray release cannot do that as it stands. */
+    /** The operation is not allowed in the gray release's current status. */
     public static final class GrayReleaseStateException extends GrayException {
         private static final long serialVersionUID = 1L;
 
@@ -66,12 +64,11 @@ public abstract sealed class GrayException extends RuntimeException {
             this.needed = needed;
         }
 
-        /** Returns how it stands. */
         public Status status() {
             return status;
         }
 
-        /** Returns how it would have to stand. */
+        /** Returns a description of the required status. */
         public String needed() {
             return needed;
         }

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the keys of gray releases. Version 1; a golden test guards the bytes. */
+/** Encodes and decodes stored gray releases. Format version 1; a golden test guards the bytes. */
 final class GrayRecord {
     private static final int VERSION = 1;
 
-    /** Written for a percentage that is not said. */
+    /** Stored for an absent percentage. */
     private static final int NOT_SAID = -1;
 
     private GrayRecord() {}

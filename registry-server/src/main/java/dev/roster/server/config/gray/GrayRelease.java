@@ -10,39 +10,38 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of an item that is live for some, or was.
+ * A running or ended release of an item's version to a subset of clients.
  *
  * @param item the item
  * @param version the version, which is also the name of the gray release
- * @param baseVersion the version that everybody else has
- * @param number 1 at first, one more for each event
- * @param status how it stands
+ * @param baseVersion the version that all other clients have
+ * @param number starts at 1, incremented on each event
  * @param startedBy name of the user who began it
  * @param startedAt when
  * @param step how many steps have been made, 1 at first
- * @param stepSince since when it bakes: when the step was made, or the gray release resumed
- * @param plan how it is to go
- * @param timeline what happened, the first first, at most {@value #MAX_EVENTS}
+ * @param stepSince when the current bake time began: at the step, or on resumption
+ * @param plan its steps and thresholds
+ * @param timeline its events, oldest first, at most {@value #MAX_EVENTS}
  */
 public record GrayRelease(ItemKey item, long version, long baseVersion, long number, Status status, String startedBy,
         Instant startedAt, int step, Instant stepSince, GrayPlan plan, List<GrayEvent> timeline) {
 
-    /** Most events. Steps, and the end, have room among them however often it was paused before. */
+    /** Maximum events. Room for all steps and the end is reserved, however often the release is paused. */
     public static final int MAX_EVENTS = 100;
 
     private static final int KEPT_FOR_STEPS = GrayPlan.MAX_STEPS + 1;
 
-    /** How a gray release stands. The names are part of stored records: add, never rename. */
+    /** The status of a gray release. The names are persisted: add, never rename. */
     public enum Status {
-        /** It goes on. */
+        /** In progress. */
         RUNNING,
-        /** It stays at its step, and is still rolled back if need be. */
+        /** Held at its step; may still be rolled back automatically. */
         PAUSED,
-        /** Its document has been published for everybody. */
+        /** Its document was published for all clients. */
         PROMOTED,
-        /** Somebody has taken it back. */
+        /** Rolled back by a user. */
         ABORTED,
-        /** It was taken back by itself. */
+        /** Rolled back automatically. */
         ROLLED_BACK
     }
 
@@ -50,29 +49,28 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         timeline = List.copyOf(timeline);
     }
 
-    /** Tells whether the version is live for some. */
+    /** Returns whether the version is live for the selected clients. */
     public boolean isActive() {
         return status == Status.RUNNING || status == Status.PAUSED;
     }
 
-    /** Tells whether no step is left. */
     boolean isAtLastStep() {
         return step == plan.steps().size();
     }
 
-    /** Tells whether a client gets the version: one that a step chooses that has been made. So nobody loses it by a step. */
+    /** Returns whether any step so far selects a client. Steps are cumulative, so advancing never drops one. */
     boolean reaches(GrayClient client) {
         String salt = item + "/" + version;
         return isActive() && !client.equals(GrayClient.UNKNOWN)
                 && plan.steps().subList(0, step).stream().anyMatch(one -> one.adds(client, salt));
     }
 
-    /** Tells whether it may be paused or resumed once more. */
+    /** Returns whether the timeline has room for another pause. */
     boolean hasRoom() {
         return timeline.size() < MAX_EVENTS - KEPT_FOR_STEPS;
     }
 
-    /** Returns it after an event. */
+    /** Returns the state after an event. */
     GrayRelease after(GrayEvent event) {
         List<GrayEvent> events = new ArrayList<>(timeline);
         events.add(event);
@@ -90,46 +88,45 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
     }
 
     /**
-     * What happened to a gray release.
+     * An event in a gray release's timeline.
      *
      * @param at when, by the clock of the member that did it
      * @param by name of the user, or {@value #AUTOMATIC}
      * @param kind what
      * @param step number of the step that it was at then, 1 for the first
-     * @param detail why, null if not said
-     * @param count what applications had reported of the version by then
+     * @param detail the reason, null if none
+     * @param count the applications' reports on the version at that time
      */
     public record GrayEvent(Instant at, String by, Kind kind, int step, @Nullable String detail, Count count) {
 
-        /** Stands for the server itself; no user can have this name. */
+        /** The author of automatic events; not a valid user name. */
         public static final String AUTOMATIC = "(automatic)";
 
-        /** What happened. The names are part of stored records: add, never rename. */
+        /** The kind of event. The names are persisted: add, never rename. */
         public enum Kind {
             STARTED, ADVANCED, PAUSED, RESUMED, PROMOTED, ABORTED, ROLLED_BACK
         }
     }
 
     /**
-     * How a gray release is to go.
+     * The steps and thresholds of a gray release.
      *
      * @param steps 1 to {@value #MAX_STEPS}, each of which adds to those before
-     * @param automatic whether the next step is made, and after the last one the version published, without being asked for
-     * @param minClients how many must report that they run with the version, without errors, before that is done by itself
-     * @param maxErrorPercentage how many of a hundred that have fetched it may report errors; when it are more it is rolled back
-     * @param maxUnhealthyPercentage how many of a hundred that run with it may be not well, by their own word or as the registry
-     *     knows; likewise
+     * @param automatic whether it advances, and is promoted after the last step, automatically
+     * @param minClients how many clients must have applied the version without errors before an automatic step
+     * @param maxErrorPercentage rolled back if a higher percentage of the clients that fetched it report errors
+     * @param maxUnhealthyPercentage rolled back if a higher percentage of the clients that use it are unhealthy, by
+     *     their own report or in the registry
      */
     public record GrayPlan(List<GrayStep> steps, boolean automatic, int minClients, int maxErrorPercentage,
             int maxUnhealthyPercentage) {
 
-        /** Most steps. */
         public static final int MAX_STEPS = 20;
 
-        /** Most applications that may be waited for: those that members keep reports of. */
+        /** Upper bound of {@code minClients}: the number of reports that a member keeps. */
         public static final int MAX_CLIENTS = 20_000;
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects values out of range with {@link InvalidArgumentException}. */
         public GrayPlan {
             steps = List.copyOf(steps);
             if (steps.isEmpty() || steps.size() > MAX_STEPS) {

@@ -49,8 +49,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins gray releases, moves and ends them, and finds them. May be used by any thread; methods that change something wait
- * for the store. Every change is one transaction, which holds only if nobody else has changed the gray release meanwhile.
+ * Starts, advances, ends and reads gray releases. Thread-safe; writes block on the store. Every change is one
+ * transaction that fails if the gray release was changed concurrently.
  */
 public final class GrayReleases {
 
@@ -64,11 +64,11 @@ public final class GrayReleases {
     private final InstantSource clock;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param changeSets begins those whose document was reviewed
-     * @param reports asked what applications make of a version when something happens to it
-     * @param clock tells when something was done
+     * @param changeSets stages documents from change sets
+     * @param reports supplies the application counts recorded with each event
+     * @param clock timestamps events
      */
     public GrayReleases(Store store, ConfigReleases releases, ChangeSetPublisher changeSets, DeliveryReports reports,
             InstantSource clock) {
@@ -80,11 +80,11 @@ public final class GrayReleases {
     }
 
     /**
-     * Makes a document the next version of an item, live for those whom the first step chooses.
+     * Stages a document as an item's next version, live for the clients that the first step selects.
      *
-     * @param expectedVersion the version believed to be current, null if nothing is
-     * @throws ConfigException if the item does not exist, is not at that version or has a gray release already, or if the
-     *     namespace asks for review
+     * @param expectedVersion the expected current version, null if not given
+     * @throws ConfigException if the item does not exist, is not at that version or has a gray release already, or if
+     *     the namespace requires review
      */
     public GrayRelease start(Caller caller, ItemKey item, @Nullable Long expectedVersion, Publication publication,
             GrayPlan plan) {
@@ -102,11 +102,12 @@ public final class GrayReleases {
     }
 
     /**
-     * Does the same with the document of a change set, which is published by that: so also where the namespace asks for review.
+     * Starts a gray release from a change set, which then counts as published. Works where review is required.
      *
-     * @param changeSet one that is open, or approved where that is asked for, and whose only draft publishes the item
-     * @throws ChangeSetException if it is not so
-     * @throws ConfigException if the item is not at the version that the draft is based on, or has a gray release already
+     * @param changeSet open, or approved if review is required; its only draft must publish the item
+     * @throws ChangeSetException if the change set does not qualify
+     * @throws ConfigException if the item is not at the version that the draft is based on, or has a gray release
+     *     already
      */
     public GrayRelease start(Caller caller, ItemKey item, @Nullable Long expectedVersion, ChangeSetKey changeSet,
             GrayPlan plan) {
@@ -116,7 +117,7 @@ public final class GrayReleases {
         return made.getFirst();
     }
 
-    /** Returns what begins a gray release, which is put in place of whatever an attempt before has made. */
+    /** Returns the operations that start a gray release, and replaces an earlier attempt's result in {@code made}. */
     private List<Operation> begin(ReadView view, String author, ItemKey item, ReleaseEntry staged, GrayPlan plan,
             List<GrayRelease> made) {
         Instant now = clock.instant();
@@ -130,7 +131,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Returns the version of an item that a client is to have, as this member's replica shows it.
+     * Returns a client's version of an item from the local replica.
      *
      * @throws dev.roster.server.config.ConfigException.ItemNotFoundException if the item does not exist
      */
@@ -140,15 +141,15 @@ public final class GrayReleases {
     }
 
     /**
-     * Returns the version of an item that everybody has, as this member's replica shows it; empty if the item does not exist or a
-     * gray release of it runs.
+     * Returns the version that all clients get, from the local replica; empty if the item does not exist or has a
+     * running gray release.
      */
     public Optional<SharedRelease> findShared(Caller caller, ItemKey item) {
         caller.require(Role.READER, item.place());
         return SharedRelease.find(store.view(), item);
     }
 
-    /** Returns the gray releases of an item, the newest first, as this member's replica shows them. */
+    /** Returns an item's gray releases from the local replica, newest first. */
     public List<GrayRelease> list(Caller caller, ItemKey item) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
@@ -160,7 +161,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Returns a gray release, as this member's replica shows it.
+     * Returns a gray release from the local replica.
      *
      * @throws GrayReleaseNotFoundException if there is none, or it is no longer kept
      */
@@ -176,7 +177,7 @@ public final class GrayReleases {
                 .map(stored -> GrayRecord.read(GrayMark.item(stored.key()), stored)).toList();
     }
 
-    /** Returns those of a namespace that have ended last and that the caller may read, the last first. */
+    /** Returns a namespace's most recently ended gray releases that the caller may read, newest first. */
     public List<GrayRelease> lastEnded(Caller caller, NamespaceName namespace, int limit) {
         return store.view().read(GrayKeys.allEnded(namespace), Integer.MAX_VALUE).keys().stream()
                 .sorted(Comparator.comparingLong(stored -> -stored.modified().value()))
@@ -184,13 +185,13 @@ public final class GrayReleases {
                 .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
     }
 
-    /** Returns what applications make of the version of a gray release, as they report now. */
+    /** Returns the current application counts for a gray release's version. */
     public Count count(GrayRelease release) {
         return reports.count(release.item(), release.version());
     }
 
     /**
-     * Keeps a running gray release at its step. What is reported may still roll it back.
+     * Holds a running gray release at its step. Application reports may still roll it back.
      *
      * @throws GrayException if it has another number or does not run, or was paused too often
      */
@@ -200,7 +201,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Lets a paused gray release go on; its step bakes anew.
+     * Resumes a paused gray release and restarts the step's bake time.
      *
      * @throws GrayException if it has another number or is not paused, or was resumed too often
      */
@@ -210,7 +211,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Makes the next step now.
+     * Advances to the next step now.
      *
      * @throws GrayException if it has another number or no step is left
      */
@@ -220,7 +221,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Publishes the document for everybody, whatever steps are left.
+     * Publishes the document for all clients, skipping any remaining steps.
      *
      * @throws GrayException if it has another number or has ended
      */
@@ -230,7 +231,7 @@ public final class GrayReleases {
     }
 
     /**
-     * Takes the version back from all who have it.
+     * Returns all selected clients to the base version.
      *
      * @throws GrayException if it has another number or has ended
      */
@@ -246,17 +247,17 @@ public final class GrayReleases {
         return apply(item, version, expectedNumber, caller.name(), kind, comment);
     }
 
-    /** Returns the gray releases that run, as this member's replica shows them. */
+    /** Returns the active gray releases from the local replica. */
     List<GrayRelease> running(int limit) {
         return store.view().read(GrayMark.all(), limit).keys().stream()
                 .map(stored -> GrayRecord.read(GrayMark.item(stored.key()), stored)).toList();
     }
 
     /**
-     * Lets something happen to a gray release.
+     * Applies an event to a gray release.
      *
      * @param author in whose name
-     * @throws GrayException if it has another number, or that cannot happen as it stands
+     * @throws GrayException if it has another number, or its status does not allow the event
      * @throws ConfigException if it cannot be published
      */
     GrayRelease apply(ItemKey item, long version, long expectedNumber, String author, Kind kind,
@@ -318,7 +319,7 @@ public final class GrayReleases {
         }
     }
 
-    /** Returns what writes a gray release; when it has ended, among those that have, of which the oldest are dropped. */
+    /** Returns the operations that store a gray release. An ended one moves to the history, evicting the oldest. */
     private static List<Operation> operations(ReadView view, GrayRelease next) {
         ItemKey item = next.item();
         if (next.isActive()) {
@@ -350,7 +351,7 @@ public final class GrayReleases {
                 .or(() -> view.find(GrayKeys.ended(item, version)).map(stored -> GrayRecord.read(item, stored)));
     }
 
-    /** The keys of gray releases that have ended, see the package's description. */
+    /** The store keys of ended gray releases; see the package documentation. */
     static final class GrayKeys {
         private static final String ENDED = "config/gray-ended/";
 

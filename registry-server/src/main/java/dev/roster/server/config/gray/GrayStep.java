@@ -9,34 +9,31 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a gray release: whom it adds, and for how long it is looked at. A client is added that is named in
- * {@code instances}, or that fits everything else that the step says.
+ * One step of a gray release: the clients that it adds, and its bake time. A client is added if it is listed in
+ * {@code instances} or matches all other criteria.
  *
  * @param instances ids of instances, at most {@value #MAX_INSTANCES}
  * @param addresses IP addresses and ranges of them, at most {@value #MAX_ADDRESSES}; empty for any address
  * @param labels labels that a client must have, each with this value; empty for any
- * @param percentage how many of a hundred of those that fit so far, 0 to 100; null means all, or none if the step says neither
+ * @param percentage percentage of the matching clients, 0 to 100; null means all, or none if the step has neither
  *     addresses nor labels
  * @param bake how long until the next step, 5 s to 30 days
  */
 public record GrayStep(Set<String> instances, List<String> addresses, Map<String, String> labels,
         @Nullable Integer percentage, Duration bake) {
 
-    /** Most instances that a step names. */
     public static final int MAX_INSTANCES = 100;
 
-    /** Most ranges of addresses of a step. */
     public static final int MAX_ADDRESSES = 50;
 
-    /** Reports are some seconds old: what takes less says nothing. */
+    /** Reports lag by a few seconds, so a shorter bake time would prove nothing. */
     public static final Duration MIN_BAKE = Duration.ofSeconds(5);
 
-    /** Longest that a step is looked at. */
     public static final Duration MAX_BAKE = Duration.ofDays(30);
 
     private static final int ALL = 100;
 
-    /** Refuses what is out of range, and a step that chooses nobody, with {@link InvalidArgumentException}. */
+    /** Rejects values out of range, and a step that selects no client, with {@link InvalidArgumentException}. */
     public GrayStep {
         if (instances.size() > MAX_INSTANCES) {
             throw new InvalidArgumentException("instances", instances.size() + " instances",
@@ -74,9 +71,9 @@ public record GrayStep(Set<String> instances, List<String> addresses, Map<String
     }
 
     /**
-     * Tells whether the step adds a client.
+     * Returns whether the step adds a client.
      *
-     * @param salt what makes the choice of a percentage another one than that of other gray releases
+     * @param salt makes each gray release select a different set of instances for a percentage
      */
     boolean adds(GrayClient client, String salt) {
         String instance = client.instance();
@@ -97,8 +94,8 @@ public record GrayStep(Set<String> instances, List<String> addresses, Map<String
     }
 
     /**
-     * Tells which hundredth of all instances one is in. Written out, because every member has to compute the same, for ever; the
-     * greater a percentage, the more buckets it holds, so that whoever was in stays in.
+     * Hashes an instance to one of 100 buckets. Implemented here because all members of all versions must agree on it.
+     * A higher percentage only adds buckets, so selected instances stay selected.
      */
     static final class Bucket {
 
@@ -117,7 +114,7 @@ public record GrayStep(Set<String> instances, List<String> addresses, Map<String
             for (int i = 0; i < text.length(); i++) {
                 hash = (hash ^ text.charAt(i)) * FNV_PRIME;
             }
-            // The last characters of FNV reach the upper bits hardly: mix as SplittableRandom does.
+            // FNV's last characters barely affect the upper bits, so mix as SplittableRandom does.
             hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
             hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
             return (int) Long.remainderUnsigned(hash ^ (hash >>> 31), BUCKETS);

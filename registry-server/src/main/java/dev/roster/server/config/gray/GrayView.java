@@ -11,27 +11,26 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Configuration at one revision as one client has it. Checks no access. May be used by any thread. */
+/** Configuration at one revision as one client sees it. Checks no access. Thread-safe. */
 public final class GrayView {
     private final ReadView view;
     private final ConfigView config;
     private final GrayClient client;
 
-    /** Shows what a view of the store holds for a client. */
     public GrayView(ReadView view, GrayClient client) {
         this.view = view;
         this.config = new ConfigView(view);
         this.client = client;
     }
 
-    /** Returns the version of an item that the client is to have, if the item exists. */
+    /** Returns the client's version of an item, if the item exists. */
     public Optional<Release> findRelease(ItemKey item) {
         return active(view, item).filter(gray -> gray.reaches(client))
                 .flatMap(gray -> config.findVersion(item, gray.version())).or(() -> config.findRelease(item));
     }
 
     /**
-     * Returns the version of an item that the client is to have.
+     * Returns the client's version of an item.
      *
      * @throws ItemNotFoundException if the item does not exist
      */
@@ -46,7 +45,6 @@ public final class GrayView {
         return LongStream.concat(config.changeRevisions(item), grays.mapToLong(stored -> stored.modified().value()));
     }
 
-    /** Tells whether a gray release of an item runs. */
     static boolean runs(ReadView view, ItemKey item) {
         return view.find(GrayMark.of(item)).isPresent();
     }

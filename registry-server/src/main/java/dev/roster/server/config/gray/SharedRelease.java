@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The version of an item that everybody has, as long as no gray release gives some of them another one; at one revision. Says
- * whether it is another one than it was before the version itself is read. Checks no access. May be used by any thread.
+ * The version of an item that all clients get while it has no gray release, at one revision. Lets a caller detect a
+ * change without reading the content. Checks no access. Thread-safe.
  */
 public final class SharedRelease {
     private final ReadView view;
@@ -22,7 +22,7 @@ public final class SharedRelease {
         this.since = since;
     }
 
-    /** Returns what a view of the store shows; empty if the item does not exist or a gray release of it runs. */
+    /** Returns the shared version in a view; empty if the item does not exist or has a running gray release. */
     static Optional<SharedRelease> find(ReadView view, ItemKey item) {
         OptionalLong since = new ConfigView(view).currentSince(item);
         return since.isEmpty() || GrayView.runs(view, item)
@@ -35,7 +35,7 @@ public final class SharedRelease {
         return view.revision().value();
     }
 
-    /** Returns the store revision since which this version is the current one: equal for equal versions. */
+    /** Returns the store revision at which this version became current; it identifies the version. */
     public long since() {
         return since;
     }

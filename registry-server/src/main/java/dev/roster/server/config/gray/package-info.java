@@ -1,24 +1,25 @@
 /**
- * Gray releases: a new version of an item that is live for some first, and for more step by step, and that is taken back by
- * itself when applications report that it does not fit.
+ * Gray (canary) releases: a new version of an item goes to some clients first, then to more in steps, and is rolled
+ * back automatically when applications report errors or become unhealthy.
  *
- * <p>Offers {@link dev.roster.server.config.gray.GrayReleases} to edges, {@link dev.roster.server.config.gray.GrayView} and
- * {@link dev.roster.server.config.gray.GrayChanges} to those who read for a client, and
- * {@link dev.roster.server.config.gray.GrayDriver} to whoever lets time pass. Knows no HTTP, and no clock of its own.
+ * <p>The API layers use {@link dev.roster.server.config.gray.GrayReleases}; code that reads for a client uses
+ * {@link dev.roster.server.config.gray.GrayView} and {@link dev.roster.server.config.gray.GrayChanges}; a background
+ * job drives {@link dev.roster.server.config.gray.GrayDriver}. No HTTP; the clock is injected.
  *
- * <p>The document is a version of the item like any other, so what a client has is told by a version's number, and its entity
- * tag with it. That version is staged: it is not the current one. Who gets it instead of the current one is a function of the
- * gray release and of who asks, the same on every member. The whole state is one key, so a step survives whoever made it:
+ * <p>The document is an ordinary version of the item, so the version number, and with it the ETag, identifies what a
+ * client has. The version is staged, not current. Which clients get it is a function of the gray release and the
+ * client, identical on every member. The whole state is in one key, so a step survives the member that made it:
  * <ul>
- * <li>{@code config/gray/<namespace>/<item>}: the gray release that runs; while it is there nothing else is changed of the
- * item
+ * <li>{@code config/gray/<namespace>/<item>}: the running gray release; while it exists the item accepts no other
+ * change
  * <li>{@code config/gray-ended/<namespace>/<item>/<version, 16 hexadecimal digits>}: one that has ended
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
  *
- * <p>Limits: as {@link dev.roster.server.config.gray.GrayRelease.GrayPlan}, {@link dev.roster.server.config.gray.GrayStep} and
- * {@link dev.roster.server.config.gray.GrayClient} say; {@link dev.roster.server.config.gray.GrayReleases#KEPT} ended ones of
- * an item, {@link dev.roster.server.config.gray.GrayRelease#MAX_EVENTS} events of each.
+ * <p>Limits: see {@link dev.roster.server.config.gray.GrayRelease.GrayPlan},
+ * {@link dev.roster.server.config.gray.GrayStep} and {@link dev.roster.server.config.gray.GrayClient};
+ * {@link dev.roster.server.config.gray.GrayReleases#KEPT} ended releases per item,
+ * {@link dev.roster.server.config.gray.GrayRelease#MAX_EVENTS} events per release.
  */
 @NullMarked
 package dev.roster.server.config.gray;

@@ -33,17 +33,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads items by group and data id. May be used by any thread; reading a secret may wait for its key. */
+/** Reads items by group and data id. Thread-safe; reading a secret may block on its key. */
 public final class NacosItems {
 
     private final Store store;
     private final ConfigSecrets secrets;
 
-    /** One is enough: all who follow a namespace ask at the same time. Guarded by this. */
+    /** One cached listing is enough: all subscribers of a namespace ask at the same time. Guarded by this. */
     private @Nullable Listing last;
 
     /**
-     * The version of an item that one client is to have, without its content.
+     * One client's version of an item, without its content.
      *
      * @param gray whether it is that of a gray release
      */
@@ -62,7 +62,6 @@ public final class NacosItems {
         }
     }
 
-    /** Makes it. */
     public NacosItems(Store store, ConfigSecrets secrets) {
         this.store = store;
         this.secrets = secrets;
@@ -78,7 +77,7 @@ public final class NacosItems {
         }
     }
 
-    /** Begins to read once the replica has every acknowledged change. The future completes on a thread of the store. */
+    /** Starts a linearizable read. The future completes on a store thread. */
     public CompletableFuture<Reading> read(Caller caller, NamespaceName namespace, GrayClient client) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         return store.linearizableView().thenApply(view -> new Reading(view, caller, namespace, client));
@@ -128,19 +127,19 @@ public final class NacosItems {
             this.client = client;
         }
 
-        /** Returns the same at the revision that the replica has now. */
+        /** Returns a new reading at the replica's current revision. */
         public Reading again() {
             return new Reading(store.view(), caller, namespace, client);
         }
 
-        /** Returns what a name means. A caller who may not read it is refused, whether it exists or not. */
+        /** Resolves a name. A caller who may not read it is denied, whether it exists or not. */
         public Optional<Document> find(NacosName name) {
             Optional<ItemKey> found = resolve(view, namespace, name);
             caller.require(Role.READER, found.orElseGet(() -> readable(name)).place());
             return found.map(item -> document(name, item));
         }
 
-        /** Returns a content with its secrets in the clear. A caller who may not read them is refused: it would use the masks. */
+        /** Returns the content with decrypted secrets. A caller who may not read them is denied, not given masks. */
         public String content(Document document) {
             Release release = new ConfigView(view).getRelease(document.item, document.entry.version());
             if (SecretText.hasToken(release.content())) {

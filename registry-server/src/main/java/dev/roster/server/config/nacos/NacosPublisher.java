@@ -30,26 +30,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Publishes and removes by group and data id, under all rules of the namespace. May be used by any thread; waits for the store. */
+/** Publishes and removes by group and data id, under all rules of the namespace. Thread-safe; blocks on the store. */
 public final class NacosPublisher {
 
     private final ConfigReleases releases;
     private final NacosItems items;
 
     /**
-     * What a client publishes. What it does not say is empty.
+     * A client's publish request. Absent fields are empty.
      *
      * @param casMd5 digest that the present content must have, if there is one
      */
     public record Edit(NacosName name, String content, String type, String description, String casMd5) {}
 
-    /** Makes it. */
     public NacosPublisher(ConfigReleases releases, NacosItems items) {
         this.releases = releases;
         this.items = items;
     }
 
-    /** Publishes, without a new version if nothing would change. Returns false if the digest is not the expected one. */
+    /** Publishes, without a new version if nothing would change. Returns false on a digest mismatch. */
     public boolean publish(Caller caller, NamespaceName namespace, Edit edit) {
         return commit(caller, namespace, view -> {
             Reading reading = items.read(view, caller, namespace);
@@ -97,7 +96,7 @@ public final class NacosPublisher {
         }
         NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
         DocumentFormat before = present.entry().format();
-        // Applications may take properties from it, which they would lose if it became text.
+        // No fallback to plain text here: applications would lose the properties that they read from it.
         Publication publication = before == DocumentFormat.TEXT
                 ? typedOrText(type, edit.content)
                 : new Publication(type.format(), edit.content, null);
@@ -113,7 +112,7 @@ public final class NacosPublisher {
                 details);
     }
 
-    /** Clients get secrets without their marks. What they edit and give back would be stored in the clear. */
+    /** Clients get secrets without their markers, so content that they edit and republish would expose them. */
     private static void requireSecretsKept(String stored, String content) {
         if (SecretText.hasToken(stored) && SecretText.count(content) < SecretText.count(stored)) {
             throw new InvalidArgumentException("content", SecretText.count(content) + " secrets",
@@ -122,7 +121,7 @@ public final class NacosPublisher {
         }
     }
 
-    /** A deleted item stays with its name, so that its history goes on and it can be brought back. */
+    /** Prefers a deleted item labeled with this name, so that its history continues and it can be restored. */
     private static ItemKey vacancy(ReadView view, NamespaceName namespace, NacosName name, DocumentFormat format) {
         ConfigView config = new ConfigView(view);
         // In a repository, only YAML and properties get their extension back in the name of their file.
@@ -136,7 +135,7 @@ public final class NacosPublisher {
                         "another one, since others have the items " + name.items()));
     }
 
-    /** Nacos takes any content for any type. */
+    /** Nacos accepts any content for any type, so invalid content is stored as plain text. */
     private static Publication typedOrText(NacosType type, String content) {
         try {
             return new Publication(type.format(), content, null);
@@ -156,7 +155,7 @@ public final class NacosPublisher {
                 _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)));
     }
 
-    /** Ends a commit that is to change nothing; never leaves this class. */
+    /** Aborts a commit that would change nothing; never leaves this class. */
     private static final class NoChangeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
- * Items as Nacos names them, by group and data id: reading and publishing. It has no keys of its own and knows no
- * transport. {@link dev.roster.server.config.transfer.NacosName} maps the names, for imports too.
+ * Reads and publishes items by Nacos group and data id. Has no store keys of its own and no transport code.
+ * {@link dev.roster.server.config.transfer.NacosName} maps the names, for imports too.
  */
 @NullMarked
 package dev.roster.server.config.nacos;

@@ -9,8 +9,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-256-GCM (NIST SP 800-38D) with a random nonce of 96 bits in front of what it makes. A nonce is random, so one key may
- * be used some billion times; nothing here comes near.
+ * AES-256-GCM (NIST SP 800-38D) with a random 96-bit nonce prepended to the output. Random nonces limit a key to a few
+ * billion uses, far more than occur here.
  */
 final class AesGcm {
     static final int KEY_BYTES = 32;
@@ -36,9 +36,9 @@ final class AesGcm {
     }
 
     /**
-     * Returns what was encrypted.
+     * Returns the plaintext.
      *
-     * @throws AEADBadTagException if the key or the associated data are others, or any bit was changed
+     * @throws AEADBadTagException if the key or the associated data differ, or any bit was changed
      */
     static byte[] decrypt(byte[] key, byte[] sealed, byte[] associated) throws AEADBadTagException {
         if (sealed.length < NONCE_BYTES + TAG_BYTES) {

@@ -17,9 +17,9 @@ import java.time.Instant;
  * @param id 16 hexadecimal digits, random
  * @param number 1 for the first of the namespace, one more for each later one
  * @param createdAt when it was made
- * @param createdBy name of the user on whose behalf
+ * @param createdBy the user on whose behalf it was created
  * @param wrapped the key itself, under a master key
- * @param modified revision at which it was stored, or wrapped anew
+ * @param modified revision at which it was stored or last rewrapped
  */
 public record DataKey(NamespaceName namespace, String id, long number, Instant createdAt, String createdBy,
         Wrapped wrapped, Revision modified) {
@@ -45,7 +45,7 @@ public record DataKey(NamespaceName namespace, String id, long number, Instant c
         return new DataKey(namespace, id, number, createdAt, createdBy, next, modified);
     }
 
-    /** What the wrapping is bound to. */
+    /** The associated data that the wrapping is bound to. */
     byte[] context() {
         return context(namespace, id);
     }

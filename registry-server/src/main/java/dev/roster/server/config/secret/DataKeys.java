@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The data keys of namespaces. Those that were unwrapped are kept in memory, so a member goes on while its master key is away.
- * May be used by any thread; methods that change something wait for the store.
+ * The data keys of namespaces. Unwrapped keys are cached, so a member keeps working while its master key is
+ * unavailable. Thread-safe; writes block on the store.
  */
 final class DataKeys {
     static final String KEY = "config/secret-key/";
@@ -43,7 +43,7 @@ final class DataKeys {
     private static final int VERSION = 1;
     private static final int ID_BYTES = 8;
 
-    /** Unwrapped keys that are kept: those of thousands of namespaces take less than a megabyte. */
+    /** Size of the cache of unwrapped keys; thousands take less than a megabyte. */
     private static final int MAX_UNWRAPPED = 10_000;
 
     private static final int READ_AT_ONCE = 200;
@@ -69,19 +69,19 @@ final class DataKeys {
     }
 
     /**
-     * The key that encrypts, unwrapped.
+     * The current data key, unwrapped.
      *
-     * @param unchanged what holds as long as no other one does
+     * @param unchanged holds while it remains the current key
      */
     record Current(String id, Value bytes, Compare unchanged) {}
 
-    /** Returns the key that encrypts in a namespace; makes the first one if there is none. */
+    /** Returns a namespace's current data key, creating the first one if needed. */
     Current current(ReadView view, NamespaceName namespace) {
         Optional<KeyValue> pointer = view.find(pointer(namespace));
         if (pointer.isEmpty()) {
             Compare none = Compare.absent(pointer(namespace));
             var _ = AuditContext.outside(() -> create(namespace, "(first secret)", none, 1, _ -> List.of()));
-            // Whether this one or another was first: the view has neither.
+            // Whether this call or a concurrent one created the key, the given view does not have it.
             pointer = Outcome.await(store.linearizableView()).find(pointer(namespace));
         }
         KeyValue found = pointer
@@ -92,9 +92,9 @@ final class DataKeys {
     }
 
     /**
-     * Makes another key that encrypts from now on, and returns its id.
+     * Creates a new current data key and returns its id.
      *
-     * @param further what else to do by the same transaction, given the id
+     * @param further returns extra operations for the same transaction, given the id
      */
     String rotate(NamespaceName namespace, String author, Function<String, List<Operation>> further) {
         ReadView view = Outcome.await(store.linearizableView());
@@ -149,7 +149,7 @@ final class DataKeys {
         return bytes;
     }
 
-    /** Tells whether a key is unwrapped, or could be. */
+    /** Returns whether this member can unwrap a key. */
     boolean isUsable(DataKey key) {
         try {
             return Arrays.equals(wrapping.unwrap(key.wrapped(), key.context()), bytes(key.namespace(), key.id()));
@@ -158,7 +158,7 @@ final class DataKeys {
         }
     }
 
-    /** Wraps a key anew with the master key that wraps now; tells whether that was done or needless. */
+    /** Rewraps a key with the current master key; returns false if the key was changed concurrently. */
     boolean rewrap(DataKey key) {
         Wrapped next = wrapping.wrap(bytes(key.namespace(), key.id()), key.context());
         Key name = key(key.namespace(), key.id());
@@ -166,7 +166,7 @@ final class DataKeys {
                 UpdateKey.keepingLease(name, key.with(next).write()).withoutPrevious()))).succeeded();
     }
 
-    /** Deletes a key that encrypts no more, so that nobody can decrypt what it has encrypted. */
+    /** Deletes a key that is no longer current. Whatever it encrypted becomes unreadable. */
     boolean delete(DataKey key, Compare unchanged) {
         Key name = key(key.namespace(), key.id());
         return Outcome.await(store.commit(Txn.when(List.of(unchanged, Compare.modifiedAt(name, key.modified())),
@@ -193,12 +193,12 @@ final class DataKeys {
                 .sorted((a, b) -> Long.compare(b.number(), a.number())).toList();
     }
 
-    /** Returns the id of the key that encrypts, empty if the namespace has none. */
+    /** Returns the id of the current key, empty if the namespace has none. */
     Optional<String> currentId(ReadView view, NamespaceName namespace) {
         return view.find(pointer(namespace)).map(DataKeys::currentId);
     }
 
-    /** Returns what holds as long as the key that encrypts is that of a view. */
+    /** Returns the compare that holds while the current key is unchanged. */
     Compare unchanged(ReadView view, NamespaceName namespace) {
         Key pointer = pointer(namespace);
         return view.find(pointer).map(found -> Compare.modifiedAt(pointer, found.modified()))

@@ -32,27 +32,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces data keys and master keys while everybody goes on reading and writing. May be used by any thread; methods that
- * change something wait for the store.
+ * Rotates data keys and master keys while reads and writes continue. Thread-safe; writes block on the store.
  *
- * <p>A new data key encrypts from the moment it is stored. What older ones have encrypted, history and drafts included, is
- * encrypted anew in batches by the member that leads, each batch by one transaction with the note how far it is; so another
- * leader goes on where the last one was. The older keys stay until that is done, so whatever is read decrypts at any moment.
- * Then all but the newest of them are deleted: that one may still be in documents that an author has read and not yet given
- * back.
+ * <p>A new data key is used as soon as it is stored. The leader re-encrypts existing secrets, including history and
+ * drafts, in batches. Each batch commits together with its progress, so a new leader resumes where the last one
+ * stopped. Old keys are kept until then, so everything stays readable. Finally all old keys but the newest are deleted:
+ * that one may still be in documents that an author has read and not yet resubmitted.
  */
 public final class KeyRotation {
 
-    /** Records that one batch looks at, and that one transaction writes at most. */
+    /** Maximum records read per batch, and thus written per transaction. */
     private static final int BATCH = 200;
 
-    /** Most characters that one transaction writes; a command may have some two million bytes. */
+    /** Maximum characters written per transaction; a command may have about two million bytes. */
     private static final int MAX_BATCH_CHARACTERS = 256 * 1024;
 
-    /** Batches of one round: some thousand records, or a megabyte written. */
+    /** Batches per round: about a thousand records, or a megabyte written. */
     private static final int BATCHES_OF_A_ROUND = 4;
 
-    /** Most data keys that one call wraps anew. */
+    /** Maximum data keys rewrapped per call. */
     static final int MAX_REWRAPPED = 500;
 
     private static final String STATE = "config/secret-rotation/";
@@ -67,7 +65,7 @@ public final class KeyRotation {
     private final InstantSource clock;
 
     /**
-     * Makes it; nothing is encrypted anew until {@link #round} is called.
+     * Creates the service; nothing is re-encrypted until {@link #round} is called.
      *
      * @param kinds all records that hold documents, always in the same order
      * @param leads whether this member leads
@@ -86,7 +84,7 @@ public final class KeyRotation {
      * The keys of a namespace.
      *
      * @param revision the store revision that this shows
-     * @param current id of the key that encrypts, empty if the namespace has no secret
+     * @param current id of the current data key, empty if the namespace has no secret
      * @param keys the newest first, without the keys themselves
      * @param rotation the last rotation, empty if there was none
      */
@@ -104,16 +102,15 @@ public final class KeyRotation {
     public record KeyStatus(DataKey key, boolean usable) {}
 
     /**
-     * What came of a rotation of the master key.
+     * The result of a master key rotation.
      *
-     * @param masterKey id of the master key that wraps
-     * @param rewrapped data keys that were wrapped anew
-     * @param remaining data keys that are still wrapped by others, because of the limit of one call or of what others did
-     *     meanwhile
+     * @param masterKey id of the current master key
+     * @param rewrapped data keys that were rewrapped
+     * @param remaining data keys still under other master keys, because of the limit per call or concurrent changes
      */
     public record Rewrapped(String masterKey, int rewrapped, int remaining) {}
 
-    /** Returns the keys of a namespace as this member's replica shows them. */
+    /** Returns the keys of a namespace from the local replica. */
     public Status status(Caller caller, NamespaceName namespace) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
         return status(store.view(), namespace);
@@ -127,9 +124,9 @@ public final class KeyRotation {
     }
 
     /**
-     * Has another data key encrypt the secrets of a namespace.
+     * Rotates the data key of a namespace.
      *
-     * @throws DataKeyConflictException if the namespace has no secret, or somebody else does the same
+     * @throws DataKeyConflictException if the namespace has no secret, or another rotation is concurrent
      */
     public Status rotate(Caller caller, NamespaceName namespace) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
@@ -141,28 +138,28 @@ public final class KeyRotation {
         return status(store.view(), namespace);
     }
 
-    /** Makes a new master key wrap, where that is up to this member, and wraps data keys anew that another one has wrapped. */
+    /** Creates a new master key, if this member manages it, and rewraps data keys that are under other ones. */
     public Rewrapped rotateMasterKey(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         DataKeys keys = vault.keys();
         List<DataKey> all = keys.all(Outcome.await(store.linearizableView()));
         String before = wrapping.current();
-        // Those that an earlier call has left: another key now would leave them further behind.
+        // If an earlier call left keys to rewrap, finish those first instead of creating yet another master key.
         if (all.stream().allMatch(key -> key.wrapped().masterKey().equals(before))) {
             wrapping.renew();
         }
         String master = wrapping.current();
         List<DataKey> others = all.stream().filter(key -> !key.wrapped().masterKey().equals(master)).toList();
         AuditContext.note("master key", before, master);
-        // One entry of the audit log for all of them.
+        // One audit entry for all keys.
         int done = AuditContext.outside(() -> (int) others.stream().limit(MAX_REWRAPPED).filter(keys::rewrap).count());
         return new Rewrapped(master, done, others.size() - done);
     }
 
     /**
-     * Wraps data keys anew that master keys of the past have wrapped. What cannot be done now is left to the next call.
+     * Rewraps data keys that are under former master keys. What fails now is left to the next call.
      *
-     * @param former ids of master keys; the one that wraps is passed over
+     * @param former ids of master keys; the current one is skipped
      * @return whether none is left
      */
     public boolean retire(Set<String> former) {
@@ -183,7 +180,7 @@ public final class KeyRotation {
         }
     }
 
-    /** Goes on with what is under way. What the store cannot do now is tried again in the next round. */
+    /** Continues pending re-encryptions on the leader. After a store failure they are retried in the next round. */
     public void round() {
         if (!leads.getAsBoolean()) {
             return;
@@ -203,7 +200,7 @@ public final class KeyRotation {
         }
     }
 
-    /** Does a batch; tells whether there is more to do. */
+    /** Processes one batch and returns whether there is more to do. */
     private boolean batch(NamespaceName namespace) {
         ReadView view = store.view();
         KeyValue stored = view.find(state(namespace)).orElse(null);
@@ -214,7 +211,7 @@ public final class KeyRotation {
         if (state.finishedAt() != null) {
             return false;
         }
-        // Kinds without records are not begun, so older members never find the number of one that they do not know.
+        // Finish before entering trailing empty kinds, so older members never see the index of a kind they lack.
         if (kinds.stream().skip(state.kind()).allMatch(kind -> view.read(kind.range(namespace), 1).keys().isEmpty())) {
             finish(view, namespace, stored, state);
             return false;
@@ -247,7 +244,7 @@ public final class KeyRotation {
         return Key.of(STATE + namespace);
     }
 
-    /** Some records of one kind, and what is to become of them. */
+    /** A batch of records of one kind, with the operations that re-encrypt them. */
     private final class Batch {
         private final List<Compare> compares = new ArrayList<>();
         private final List<Operation> operations = new ArrayList<>();

@@ -3,9 +3,9 @@ package dev.roster.server.config.secret;
 import dev.roster.server.store.Value;
 
 /**
- * Keeps master keys, which encrypt (wrap) the data keys of namespaces; such as a file on each member, or a key management
- * service that never lets its keys out. All members of a cluster must be able to unwrap what any of them has wrapped. Methods
- * are called by any thread and may wait; a data key that was unwrapped is kept in memory, so this is called seldom.
+ * A provider of master keys, which encrypt (wrap) the data keys of namespaces: for example a file on each member, or a
+ * key management service that never exports its keys. Every member must be able to unwrap what any member has wrapped.
+ * Methods are called from any thread and may block; calls are rare, because unwrapped data keys are cached.
  */
 public interface KeyWrapping {
 
@@ -13,12 +13,12 @@ public interface KeyWrapping {
      * A data key as it is stored.
      *
      * @param masterKey id of the master key that wrapped it, 1 to 200 characters; no secret
-     * @param bytes what came of it, at most 4,096 bytes
+     * @param bytes the wrapped key, at most 4,096 bytes
      */
     record Wrapped(String masterKey, Value bytes) {}
 
     /**
-     * Returns the id of the master key that wraps.
+     * Returns the id of the current master key.
      *
      * @throws MasterKeyUnavailableException if there is none
      */
@@ -28,7 +28,7 @@ public interface KeyWrapping {
      * Wraps a data key.
      *
      * @param key 32 bytes
-     * @param context what the key is for: must be given again to unwrap it, and protects it from being exchanged for another
+     * @param context associated data: must be given again to unwrap the key, which prevents swapping it for another
      * @throws MasterKeyUnavailableException if that cannot be done now
      */
     Wrapped wrap(byte[] key, byte[] context);
@@ -36,18 +36,18 @@ public interface KeyWrapping {
     /**
      * Unwraps a data key.
      *
-     * @throws MasterKeyUnavailableException if that cannot be done: the master key is unknown, cannot be reached, or is not the
-     *     one that wrapped it
+     * @throws MasterKeyUnavailableException if that cannot be done: the master key is unknown, cannot be reached, or is
+     *     not the one that wrapped it
      */
     byte[] unwrap(Wrapped wrapped, byte[] context);
 
     /**
-     * Makes a new master key and has it wrap from now on, where that is up to this member. Others leave it to whoever keeps
-     * the keys, and do nothing.
+     * Creates a new master key and makes it current, if this member manages the keys. Does nothing if they are managed
+     * externally.
      */
     default void renew() {}
 
-    /** Returns a wrapping without a master key: nothing can be encrypted or decrypted, for the reason given. */
+    /** Returns a wrapping without a master key, whose operations fail with the given reason. */
     static KeyWrapping unavailable(String reason) {
         return new NoKeyWrapping(reason);
     }

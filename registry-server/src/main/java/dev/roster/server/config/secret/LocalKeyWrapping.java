@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.Supplier;
 import javax.crypto.AEADBadTagException;
 
-/** Wraps with master keys that this member has itself. They may change while it runs. May be used by any thread. */
+/** Wraps with master keys held by this member, which may change at runtime. Thread-safe. */
 public final class LocalKeyWrapping implements KeyWrapping {
     private final Supplier<List<MasterKey>> keys;
     private final Runnable renewal;
     private final SecureRandom random;
 
     /**
-     * Makes it.
+     * Creates the wrapping.
      *
-     * @param keys the key that wraps, then others that only unwrap; at least one
-     * @param renewal makes another key the first, if that is up to this member
+     * @param keys the current key, then others that only unwrap; at least one
+     * @param renewal installs a new current key, if this member manages the keys
      */
     public LocalKeyWrapping(Supplier<List<MasterKey>> keys, Runnable renewal, SecureRandom random) {
         this.keys = keys;

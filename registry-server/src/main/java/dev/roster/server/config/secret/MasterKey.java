@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A master key that this member has itself: 256 bits. Its id says nothing of it. */
+/** A 256-bit master key held by this member. Its id reveals nothing about the key. */
 public final class MasterKey {
     private static final byte[] ID_LABEL = "roster master key id 1".getBytes(StandardCharsets.US_ASCII);
     private static final int ID_BYTES = 8;
@@ -15,9 +15,9 @@ public final class MasterKey {
     private final String id;
 
     /**
-     * Makes a key of 32 bytes.
+     * Creates a key from 32 bytes.
      *
-     * @throws IllegalArgumentException if they are more or fewer
+     * @throws IllegalArgumentException for any other length
      */
     public MasterKey(byte[] bytes) {
         if (bytes.length != AesGcm.KEY_BYTES) {
@@ -27,7 +27,7 @@ public final class MasterKey {
         this.id = id(bytes);
     }
 
-    /** Returns what tells it from others: 16 hexadecimal digits of a hash. */
+    /** Returns the key's id: 16 hexadecimal digits of a hash. */
     public String id() {
         return id;
     }

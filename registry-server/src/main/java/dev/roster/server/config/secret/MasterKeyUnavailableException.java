@@ -2,15 +2,15 @@ package dev.roster.server.config.secret;
 
 import org.jspecify.annotations.Nullable;
 
-/** This member has no master key, or not the one that is needed, or cannot reach whoever keeps it. */
+/** This member has no master key, lacks the required one, or cannot reach the key provider. */
 public final class MasterKeyUnavailableException extends SecretException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
-     * @param message which key, why, and what to do; no part of a key
-     * @param cause what went wrong, null if nothing did
+     * @param message which key, why, and what to do; must not contain key material
+     * @param cause null if there is none
      */
     public MasterKeyUnavailableException(String message, @Nullable Throwable cause) {
         super(message);

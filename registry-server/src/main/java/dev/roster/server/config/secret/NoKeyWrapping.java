@@ -1,6 +1,6 @@
 package dev.roster.server.config.secret;
 
-/** Without a master key. */
+/** The wrapping used when there is no master key; every operation fails. */
 record NoKeyWrapping(String reason) implements KeyWrapping {
     @Override
     public String current() {

@@ -9,14 +9,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the re-encryption of a namespace is.
+ * The progress of a namespace's re-encryption.
  *
- * @param key id of the data key that is to encrypt everything
+ * @param key id of the target data key
  * @param startedAt when it began
  * @param kind which kind of record it is at, counted from 0
  * @param after the last record of that kind that was looked at, null if none was
  * @param checked records that were looked at
- * @param reencrypted those that had to be written anew
+ * @param reencrypted records that were re-encrypted
  * @param unreadable those whose secrets do not decrypt, and were left as they are
  * @param finishedAt when it ended, null while it goes on
  */

@@ -17,7 +17,7 @@ public interface SealedRecords {
      *
      * @param place what its secrets are bound to
      * @param content the document
-     * @param rewritten makes the value of the record with another document
+     * @param rewritten builds the record's value with a replaced document
      */
     record Sealed(SecretPlace place, DocumentFormat format, String content, Function<String, Value> rewritten) {}
 

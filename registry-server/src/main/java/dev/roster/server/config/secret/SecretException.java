@@ -3,7 +3,7 @@ package dev.roster.server.config.secret;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 
-/** Why something was not done with a secret. Nothing was changed, and no message has any part of a secret. */
+/** An operation on secrets failed. Nothing was changed, and no message contains any part of a secret. */
 public abstract sealed class SecretException extends RuntimeException
         permits SecretException.DataKeyConflictException, SecretException.MisplacedSecretException,
         SecretException.SecretUnreadableException, MasterKeyUnavailableException {
@@ -13,7 +13,7 @@ public abstract sealed class SecretException extends RuntimeException
         super(message);
     }
 
-    /** The data keys of a namespace are being changed by others, or are not in a state in which this may be done. */
+    /** A namespace's data keys are being changed concurrently, or their state does not allow the operation. */
     public static final class DataKeyConflictException extends SecretException {
         private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,6 @@ public abstract sealed class SecretException extends RuntimeException
             this.namespace = namespace;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
@@ -43,7 +42,6 @@ public abstract sealed class SecretException extends RuntimeException
             this.flaw = flaw;
         }
 
-        /** Returns the item. */
         public SecretPlace place() {
             return place;
         }
@@ -67,7 +65,6 @@ public abstract sealed class SecretException extends RuntimeException
             this.path = path;
         }
 
-        /** Returns the item. */
         public SecretPlace place() {
             return place;
         }

@@ -2,16 +2,16 @@ package dev.roster.server.config.secret;
 
 import java.util.regex.Pattern;
 
-/** How secrets look in documents. */
+/** The syntax of secrets in documents. */
 public final class SecretText {
 
-    /** In front of a value that is to be encrypted. */
+    /** The prefix of a value to encrypt. */
     public static final String MARK = "{secret}";
 
-    /** Behind it in XML and plain text, where nothing else says where the value ends. */
+    /** The closing marker in XML and plain text, where nothing else delimits the value. */
     public static final String MARK_END = "{/secret}";
 
-    /** What everybody sees who may not read a secret. */
+    /** Shown instead of a secret to callers who may not read it. */
     public static final String MASK = "{cipher}***";
 
     static final String TOKEN_END = "{/cipher}";
@@ -21,17 +21,17 @@ public final class SecretText {
 
     private SecretText() {}
 
-    /** Tells whether a text may have a secret, encrypted or not. */
+    /** Returns whether a text may have a secret, encrypted or not. */
     public static boolean concerns(String text) {
         return text.contains(MARK) || text.contains("{cipher}");
     }
 
-    /** Tells whether a text has an encrypted secret. */
+    /** Returns whether a text has an encrypted secret. */
     public static boolean hasToken(String text) {
         return text.contains(SecretToken.PREFIX);
     }
 
-    /** Tells whether what looks like a mark is the placeholder <code>${secret}</code> of Spring or a shell. */
+    /** Returns whether what looks like a mark is the placeholder <code>${secret}</code> of Spring or a shell. */
     static boolean isPlaceholder(String text, int mark) {
         return text.startsWith("$" + MARK, mark - 1);
     }

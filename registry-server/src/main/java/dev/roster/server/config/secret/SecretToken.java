@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 
 /**
- * A secret as it stands in a document.
+ * An encrypted secret in a document.
  *
  * @param key id of the data key
  * @param sealed nonce, ciphertext and tag
@@ -21,7 +21,7 @@ record SecretToken(String key, Value sealed) {
 
     private static final int KEY_BYTES = 8;
 
-    /** A secret is filled up to a multiple of this, so that its length tells little of it. */
+    /** Secrets are padded to a multiple of this, to hide their exact length. */
     private static final int BLOCK_BYTES = 32;
 
     private static final byte END = (byte) 0x80;
@@ -35,7 +35,7 @@ record SecretToken(String key, Value sealed) {
                 Value.of(AesGcm.encrypt(bytes, padded, associated(key, place, path), random)));
     }
 
-    /** Reads what stands in a document, empty if it is no token. */
+    /** Parses the text form, empty if it is not a token. */
     static Optional<SecretToken> parse(String text) {
         if (!text.startsWith(PREFIX)) {
             return Optional.empty();
@@ -51,7 +51,7 @@ record SecretToken(String key, Value sealed) {
         }
     }
 
-    /** Returns what stands in a document. */
+    /** Returns the text form used in documents. */
     String text() {
         byte[] id = HexFormat.of().parseHex(key);
         byte[] rest = sealed.toBytes();

@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Encrypts secrets of documents before they are stored, and decrypts them for those who may read them. Checks no access. May
- * be used by any thread; the first secret of a namespace waits for the store.
+ * Encrypts and decrypts the secrets of documents. Checks no access. Thread-safe; encrypting a namespace's first secret
+ * blocks on the store.
  */
 public final class SecretVault {
 
-    /** Most secrets of one document: each costs some microseconds whenever it is read. */
+    /** Maximum secrets per document; each costs a few microseconds on every read. */
     public static final int MAX_SECRETS = 1000;
 
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */
@@ -42,10 +42,10 @@ public final class SecretVault {
     private final Counter failed;
 
     /**
-     * Makes the vault.
+     * Creates the vault.
      *
      * @param wrapping keeps the master keys
-     * @param clock tells when a key was made; nothing is decided by it
+     * @param clock timestamps new keys
      */
     public SecretVault(Store store, KeyWrapping wrapping, SecureRandom random, InstantSource clock,
             MeterRegistry meters) {
@@ -56,7 +56,7 @@ public final class SecretVault {
         this.failed = counter(meters, "failed");
     }
 
-    /** Returns a vault without a master key: documents without secrets pass, all others are refused. */
+    /** Returns a vault without a master key, which rejects documents with secrets. */
     public static SecretVault closed(Store store, InstantSource clock) {
         return new SecretVault(store, KeyWrapping.unavailable("there is no master key"), new SecureRandom(), clock,
                 new SimpleMeterRegistry());
@@ -68,16 +68,16 @@ public final class SecretVault {
                 .tag("outcome", outcome).register(meters);
     }
 
-    /** Returns the keys, for those who rotate them. */
+    /** Exposes the data keys to key rotation. */
     DataKeys keys() {
         return keys;
     }
 
     /**
-     * A document as it may be stored.
+     * A document that is ready to store.
      *
-     * @param content with all its secrets encrypted by the key that encrypts now
-     * @param compares what must hold when it is stored: no other key encrypts meanwhile
+     * @param content with all secrets encrypted by the current data key
+     * @param compares preconditions for storing it: the current data key is unchanged
      */
     public record Sealed(String content, List<Compare> compares) {
         public Sealed {
@@ -86,11 +86,11 @@ public final class SecretVault {
     }
 
     /**
-     * Encrypts what is marked, and what is encrypted by an older key.
+     * Encrypts marked values, and re-encrypts those under an older key.
      *
-     * @param content a document that its format allows
-     * @throws MisplacedSecretException if a mark is not in front of a value, an encrypted value belongs to another place, or a
-     *     mask was given back
+     * @param content a syntactically valid document
+     * @throws MisplacedSecretException if a marker is not at the start of a value, an encrypted value belongs to
+     *     another place, or the document contains a mask
      * @throws InvalidArgumentException if there are too many, or the document is too large then
      * @throws MasterKeyUnavailableException if there is no master key
      */
@@ -157,7 +157,7 @@ public final class SecretVault {
         }
     }
 
-    /** Refuses marks and encrypted values that nobody would find: in comments, in keys, within other texts. */
+    /** Rejects markers and tokens that would go unprocessed: in comments, in keys, or inside other values. */
     private static void refuseStrays(SecretPlace place, String content, List<DocumentText> texts) {
         for (String sign : List.of(SecretText.MARK, SecretToken.PREFIX)) {
             int next = 0;
@@ -196,8 +196,8 @@ public final class SecretVault {
     }
 
     /**
-     * Decrypts the secrets of a document and marks each, as its author would write it: so it can be sealed at another place.
-     * Nobody is to see what this returns.
+     * Decrypts a document's secrets and marks them again, so that it can be sealed at another place. The result must
+     * never be exposed.
      *
      * @throws SecretUnreadableException if one was damaged or moved
      * @throws MasterKeyUnavailableException if a data key cannot be unwrapped here
@@ -218,10 +218,10 @@ public final class SecretVault {
     }
 
     /**
-     * Returns what an encrypted secret says, for a check that tells nobody.
+     * Decrypts one secret for internal checks. The result must never be exposed.
      *
-     * @param token what stands in the document as the value of the property at this path
-     * @return empty if it is none, or cannot be decrypted here
+     * @param token the value of the property at this path
+     * @return empty if it is not a token or cannot be decrypted here
      */
     public Optional<String> reveal(SecretPlace place, String path, String token) {
         try {
@@ -241,7 +241,7 @@ public final class SecretVault {
     }
 
     /**
-     * Encrypts by the present key what is encrypted by older ones, for those who rotate.
+     * Re-encrypts with the current data key the secrets that are under older ones.
      *
      * @return the same content if there is nothing to do
      * @throws SecretException if a secret cannot be decrypted
@@ -266,7 +266,7 @@ public final class SecretVault {
         return new Sealed(sealed, List.of(current.unchanged()));
     }
 
-    /** Tells whether a document has a secret that is not encrypted by the present key. */
+    /** Returns whether a document has a secret that is not encrypted with the current data key. */
     private boolean isOutdated(ReadView view, NamespaceName namespace, DocumentFormat format, String content) {
         if (!SecretText.hasToken(content)) {
             return false;
@@ -303,7 +303,7 @@ public final class SecretVault {
         return texts;
     }
 
-    /** XML and plain text have no values to begin and end: a secret has a mark at either side. */
+    /** XML and plain text have no delimited values, so a secret has a marker on each side. */
     private static boolean isMarkedUp(DocumentFormat format) {
         return format == DocumentFormat.XML || format == DocumentFormat.TEXT;
     }

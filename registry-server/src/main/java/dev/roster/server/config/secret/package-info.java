@@ -1,20 +1,19 @@
 /**
- * Secrets within documents: envelope encryption of values, by a data key for each namespace that a master key wraps.
+ * Secrets in documents: envelope encryption of values, with a data key per namespace that is wrapped by a master key.
  *
- * <p>Offers {@link dev.roster.server.config.secret.SecretVault}, which encrypts what authors have marked, decrypts it, and
- * masks it; and {@link dev.roster.server.config.secret.KeyWrapping}, which whoever keeps master keys implements. Knows how
- * documents are written, neither items nor versions.
+ * <p>{@link dev.roster.server.config.secret.SecretVault} encrypts and decrypts marked values; master key providers
+ * implement {@link dev.roster.server.config.secret.KeyWrapping}. Depends on document formats, not on items or versions.
  *
- * <p>An author marks a value with {@code {secret}} in front. What is stored is {@code {cipher}rs1.} and, in base64url, the id of
- * the data key (8 bytes), a nonce (12 bytes) and what AES-256-GCM makes of the value, padded to 32 bytes. It is bound to
- * namespace, item and path of the property: at another place it does not decrypt.
+ * <p>An author prefixes a value with {@code {secret}}. It is stored as {@code {cipher}rs1.} followed by, in base64url,
+ * the data key id (8 bytes), a nonce (12 bytes) and the AES-256-GCM output for the value, padded to a multiple of 32
+ * bytes. It is bound to namespace, item and property path, and does not decrypt elsewhere.
  *
  * <p>Keys:
  * <ul>
  * <li>{@code config/secret-key/<namespace>/<id, 16 hexadecimal digits>}: a data key, wrapped; never in the clear
- * <li>{@code config/secret-current/<namespace>}: the id of the one that encrypts. Whatever writes a secret does so on condition
- * that this has not changed, so once another key encrypts no value comes under the old one any more
- * <li>{@code config/secret-rotation/<namespace>}: how far the re-encryption by the present key is
+ * <li>{@code config/secret-current/<namespace>}: the id of the current data key. Every write of a secret compares this
+ * key, so nothing is encrypted with an old key after a rotation
+ * <li>{@code config/secret-rotation/<namespace>}: the progress of re-encryption with the current key
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
  */

@@ -21,11 +21,10 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 
 /**
- * Has Spring Boot start to read configuration, as it does before there is an application, and sees which documents it takes.
+ * Runs Spring Boot's config data processing, as at application startup, to see which documents it activates.
  *
- * <p>Boot's own way in follows imports and asks the environment. Here the environment has nothing but where the documents are, and
- * of all that could resolve or load a location Boot finds those of this package alone, since it
- * looks for them by a class loader that knows no others.
+ * <p>Boot would normally follow imports and consult the environment. Here the environment holds only the location of
+ * the documents, and a special class loader hides all location resolvers and loaders except those of this package.
  */
 final class BootRun {
     private static final int LOOKUPS = 100_000;
@@ -44,19 +43,19 @@ final class BootRun {
             super(cause);
         }
 
-        /** Returns what Boot says. */
+        /** Returns Boot's exception. */
         Throwable reason() {
             return Objects.requireNonNull(getCause());
         }
     }
 
     /**
-     * Runs.
+     * Returns the documents that Boot activates.
      *
-     * @param documents some of all documents by their number, in their order
+     * @param documents a subset of the documents, by index and in order
      * @param profiles the active ones
      * @param platform name of the cloud platform that the application is on, null for none
-     * @return the numbers of those that count
+     * @return the indexes of the active documents
      * @throws FailedException if no application starts with them
      */
     static BitSet run(Map<Integer, SpringDocument> documents, List<String> profiles, @Nullable String platform)
@@ -75,7 +74,7 @@ final class BootRun {
         return active;
     }
 
-    /** Returns the numbers of the documents that Boot takes with these settings, the strongest first. */
+    /** Returns the indexes of the documents that Boot activates with these settings, highest precedence first. */
     static List<Integer> start(Map<String, Object> start, DefaultBootstrapContext context, List<String> profiles)
             throws FailedException {
         ConfigurableEnvironment environment = new AbstractEnvironment() {};
@@ -83,14 +82,14 @@ final class BootRun {
         try {
             ConfigDataEnvironmentPostProcessor.applyTo(environment, NOTHING, context, profiles);
         } catch (RuntimeException | StackOverflowError e) {
-            // Expressions and placeholders may be nested as deep as a document is long; the stack is whole again here.
+            // Nesting of expressions and placeholders is limited only by document size. The stack has unwound by now.
             throw new FailedException(e);
         }
         return environment.getPropertySources().stream().filter(DocumentSource.class::isInstance)
                 .map(source -> ((DocumentSource) source).index()).toList();
     }
 
-    /** Returns how much Boot may ask of so many documents. */
+    /** Returns the lookup budget for a number of documents. */
     static Budget budget(int documents) {
         return new Budget(LOOKUPS + LOOKUPS_OF_A_DOCUMENT * documents, CHARACTERS);
     }
@@ -108,7 +107,7 @@ final class BootRun {
         }
     }
 
-    /** Finds the classes of the server, but no resource except the list of what is here. */
+    /** Loads the server's classes, but no resource except this package's {@code spring.factories}. */
     private static final class OwnFactories extends ClassLoader {
         OwnFactories(@Nullable ClassLoader parent) {
             super("documents", parent);

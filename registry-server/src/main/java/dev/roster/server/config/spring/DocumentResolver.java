@@ -6,7 +6,7 @@ import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
 import org.springframework.boot.context.config.Profiles;
 
-/** Leads Spring Boot to the documents, at the time when the starter's do. It is the only way that there is. */
+/** Resolves the documents in the same phase as the starter's resolver, with profile-specific locations. */
 final class DocumentResolver implements ConfigDataLocationResolver<DocumentResource> {
     static final String LOCATION = "documents:";
 

@@ -3,7 +3,7 @@ package dev.roster.server.config.spring;
 import java.util.List;
 import org.springframework.boot.context.config.ConfigDataResource;
 
-/** All documents that an application takes, in their order. */
+/** All documents that an application loads, in order. */
 final class DocumentResource extends ConfigDataResource {
     private final List<DocumentSource> sources;
 

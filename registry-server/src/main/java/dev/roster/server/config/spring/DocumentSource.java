@@ -6,18 +6,18 @@ import org.springframework.boot.env.PropertySourceInfo;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /**
- * A document as Spring Boot asks for it while it decides which ones count. Only those names are listed that matter for that;
- * any can be asked for, since a condition may have placeholders. For one thread.
+ * A document as a property source for Boot's activation phase. Enumerates only the names relevant to activation, but
+ * serves any name, since a condition may contain placeholders. Not thread-safe.
  */
 final class DocumentSource extends EnumerablePropertySource<SpringDocument> implements PropertySourceInfo {
     private final int index;
     private final Budget budget;
 
     /**
-     * Makes a source.
+     * Creates a source.
      *
      * @param index which of all documents it is
-     * @param budget how much may be asked of all of them together
+     * @param budget the lookup budget shared by all documents
      */
     DocumentSource(int index, SpringDocument document, Budget budget) {
         super("document " + index, document);
@@ -52,8 +52,8 @@ final class DocumentSource extends EnumerablePropertySource<SpringDocument> impl
     }
 
     /**
-     * Ends what would not end: thirty short lines can have placeholders that unfold to gigabytes, and one long line can have so
-     * many that are never closed that looking for their ends takes hours.
+     * Bounds placeholder resolution: thirty short lines can expand to gigabytes, and one long line of unclosed
+     * placeholders can take hours to scan.
      */
     static final class Budget {
         private int lookups;

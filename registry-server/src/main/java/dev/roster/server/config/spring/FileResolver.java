@@ -14,10 +14,10 @@ import org.springframework.boot.context.config.ConfigDataLocationResolverContext
 import org.springframework.boot.context.config.ConfigDataResource;
 import org.springframework.boot.context.config.Profiles;
 
-/** Answers for every location while a {@link FileSearch} runs, so that no import leads anywhere but to its files. */
+/** Resolves every location during a {@link FileSearch}, so that imports can reach only its files. */
 final class FileResolver implements ConfigDataLocationResolver<FileResolver.File>, ConfigDataLoader<FileResolver.File> {
 
-    /** A file that exists. Those of one path are equal, so Boot loads it once, however imports lead in circles. */
+    /** An existing file. Equal by path, so that Boot loads it only once even with circular imports. */
     static final class File extends ConfigDataResource {
         private final String path;
         private final boolean ofProfile;

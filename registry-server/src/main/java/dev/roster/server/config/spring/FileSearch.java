@@ -26,13 +26,13 @@ import org.springframework.util.AntPathMatcher;
 import org.springframework.util.StringUtils;
 
 /**
- * Has Spring Boot search folders for the files of an application, as Spring Cloud Config server does. So Boot decides on the order,
- * on profile groups, on conditions of documents and on imports. That takes milliseconds, so Boot is not asked about files that
- * have nothing but plain names of profiles as conditions. For one thread, and one search.
+ * Has Spring Boot search folders for an application's files, as Spring Cloud Config server does. Boot thus decides
+ * order, profile groups, document activation and imports. That takes milliseconds, so Boot is skipped if all conditions
+ * are plain profile names. Not thread-safe; single use.
  */
 public final class FileSearch {
 
-    /** Most paths that are tried: folders, names, profiles and extensions multiply. */
+    /** Maximum paths tried: folders, names, profiles and extensions multiply. */
     private static final int MAX_TRIED = 50_000;
 
     private static final String ON_PROFILE = "spring.config.activate.on-profile";
@@ -48,7 +48,7 @@ public final class FileSearch {
     private int tried;
     private int documents;
 
-    /** The files that are searched. What it throws ends the search and reaches its caller. */
+    /** The files to search. Its exceptions abort the search and propagate to the caller. */
     public interface Tree {
 
         /** Returns the extensions of files with properties, each with its dot; later ones win. */
@@ -62,12 +62,12 @@ public final class FileSearch {
     }
 
     /**
-     * A document that counts.
+     * An active document.
      *
      * @param path of its file
      * @param number which document of the file, from 0
      * @param alone whether the file has no other
-     * @param document what it says
+     * @param document its content
      */
     public record Taken(String path, int number, boolean alone, SpringDocument document) {}
 
@@ -82,7 +82,7 @@ public final class FileSearch {
         }
     }
 
-    /** Carries through Boot what the tree has thrown. */
+    /** Carries an exception of the tree through Boot. */
     private static final class TreeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -105,13 +105,13 @@ public final class FileSearch {
         this.profiles = profiles;
     }
 
-    /** Returns a test of whether a search path with stars leads to a folder. Neither has a slash at an end. */
+    /** Returns a predicate that matches folders against a wildcard search path. No leading or trailing slashes. */
     public static Predicate<String> matcher(String searchPath) {
         AntPathMatcher matcher = new AntPathMatcher();
         return folder -> matcher.match(searchPath, folder);
     }
 
-    /** Returns the documents that count, the strongest first. */
+    /** Returns the active documents, highest precedence first. */
     public List<Taken> run() throws UnusableFilesException {
         try {
             List<Taken> all = inOrder();
@@ -125,7 +125,7 @@ public final class FileSearch {
         }
     }
 
-    /** Returns what Boot takes. */
+    /** Returns the documents that Boot activates. */
     List<Taken> askBoot() throws FailedException {
         tried = 0;
         DefaultBootstrapContext context = new DefaultBootstrapContext();
@@ -153,7 +153,7 @@ public final class FileSearch {
                 .flatMap(extension -> at(StringUtils.stripFilenameExtension(path), suffix, extension));
     }
 
-    /** A client that has no profile yet activates those of the files itself, and asks again. */
+    /** Ignores profiles set in the files if the client has none yet: it activates them itself and asks again. */
     ConfigData load(File file) {
         List<DocumentSource> sources = new ArrayList<>();
         for (Taken taken : documentsOf(file)) {
@@ -165,7 +165,7 @@ public final class FileSearch {
                 _ -> profiles.getFirst().equalsIgnoreCase("default") ? options.with(Option.IGNORE_PROFILES) : options);
     }
 
-    /** Returns all documents in Boot's order, the strongest first. A file that is found without a profile too has that place. */
+    /** Returns all documents, highest precedence first. A file that also matches without a profile ranks as general. */
     private List<Taken> inOrder() {
         Set<File> general = new LinkedHashSet<>(searched("").toList().reversed());
         List<File> specific = profiles.stream().distinct().flatMap(profile -> searched("-" + profile))
@@ -196,7 +196,7 @@ public final class FileSearch {
         });
     }
 
-    /** What the tree has thrown is thrown on. */
+    /** Rethrows the tree's own exceptions unchanged. */
     private static UnusableFilesException unusable(Throwable reason) {
         if (reason instanceof TreeException && reason.getCause() instanceof RuntimeException thrown) {
             throw thrown;
@@ -221,7 +221,7 @@ public final class FileSearch {
         try {
             return question.get();
         } catch (RuntimeException e) {
-            // Whatever it is, it must not be taken for a flaw of the files.
+            // Wrapped so that it is not mistaken for an error in the files.
             throw new TreeException(e);
         }
     }

@@ -1,13 +1,13 @@
 package dev.roster.server.config.spring;
 
 /**
- * Writes JSON as YAML, whose loader Spring Boot has, as the starter does. It is a part of YAML but for details: YAML has no tabs
- * between values, where alone JSON allows them, no escaped slash, some characters only escaped, and names that are followed by their
- * colon in the same line, and soon. Lines of values stay.
+ * Rewrites JSON for Spring Boot's YAML loader, as the starter does. JSON is almost a subset of YAML, but YAML forbids
+ * tabs between tokens and escaped slashes, needs some characters escaped, and needs a key's colon on the same line and
+ * within a limited distance. Values keep their line numbers.
  */
 final class JsonAsYaml {
 
-    /** Longest name with which YAML does without a mark in front. */
+    /** Longer keys get YAML's explicit key indicator. */
     private static final int LONGEST_NAME = 1_000;
 
     private final String json;
@@ -30,7 +30,7 @@ final class JsonAsYaml {
         return writer.yaml.toString();
     }
 
-    /** Writes what begins at a place outside of strings, and returns where the next begins. */
+    /** Writes the token at an offset outside of strings, and returns the next offset. */
     private int write(int at) {
         char c = json.charAt(at);
         if (c == '"') {

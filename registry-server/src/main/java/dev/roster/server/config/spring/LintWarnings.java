@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/** What Spring applications take otherwise than it looks, though they start with it. */
+/** Finds content that Spring applications accept but interpret differently than it looks. */
 public final class LintWarnings {
 
-    /** Most that are told: nobody reads more. */
+    /** Maximum warnings returned. */
     private static final int MOST = 20;
 
-    /** Properties that Boot reads before it asks for items, with what to do instead. */
+    /** Properties that Boot reads before it loads items, each with the advised alternative. */
     private static final Map<ConfigurationPropertyName, String> TOO_LATE = Map.of(
             ConfigurationPropertyName.of("spring.config.import"), "the same in the application's own files",
             ConfigurationPropertyName.of("spring.config.location"), "the same in the application's environment",
@@ -37,14 +37,14 @@ public final class LintWarnings {
 
     private static final Pattern SPRING = Pattern.compile("spring", Pattern.CASE_INSENSITIVE);
 
-    /** What every name has that is written like an environment variable. */
+    /** A quick pre-check for names written like environment variables. */
     private static final Pattern UPPER_SNAKE = Pattern.compile("[A-Z0-9]_[A-Z0-9]");
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9]{0,100}_[A-Z0-9_]{1,200}");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w+)");
 
     private LintWarnings() {}
 
-    /** Returns what is surprising in a text that can be published. */
+    /** Returns the warnings for a publishable document. */
     public static List<DocumentError> of(DocumentFormat format, String content) {
         List<DocumentError> found = new ArrayList<>(format.surprises(content));
         if (!SPRING.matcher(content).find() && !UPPER_SNAKE.matcher(content).find()) {

@@ -8,12 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.PropertyPlaceholderHelper;
 
-/** Tells which placeholders only the application can resolve: those that name no property of the documents. For one thread. */
+/** Finds the placeholders that no document defines, which only the application can resolve. Not thread-safe. */
 public final class Placeholders {
     private static final String START = "${";
     private static final String DEFAULT = ":";
 
-    /** Most placeholders of a text, and texts that lead to one another, that are looked at: people write fewer. */
+    /** Maximum placeholders per text and maximum depth of references; more are not examined. */
     private static final int MOST = 20;
 
     /** Longest value that can be part of a name. */
@@ -25,7 +25,6 @@ public final class Placeholders {
     private final Values values;
     private final Map<String, Set<String>> known = new HashMap<>();
 
-    /** Begins with what the documents say. */
     public Placeholders(Values values) {
         this.values = values;
     }
@@ -33,12 +32,11 @@ public final class Placeholders {
     /** Finds the value of a property, null if no document has it. */
     @FunctionalInterface
     public interface Values {
-        /** Returns the value. */
         @Nullable
         String find(String name);
     }
 
-    /** Returns the names that a text asks for, itself or by what it leads to, and no document has. */
+    /** Returns the undefined names that a text refers to, directly or indirectly. */
     public List<String> open(String text) {
         return text.contains(START) ? List.copyOf(open(text, 0)) : List.of();
     }
@@ -51,18 +49,18 @@ public final class Placeholders {
         try {
             HELPER.replacePlaceholders(text, name -> resolve(name, depth, open));
         } catch (IllegalArgumentException e) {
-            // A value that leads to itself is none for the application either: it is told as it is written.
+            // Unresolvable for the application too, as with a circular reference: the value is shown as written.
             return open;
         }
         return open;
     }
 
-    /** Returns little or nothing in place of a value: what is asked for matters, not what comes of it. */
+    /** Substitutes a short or empty value: only the requested names matter, not the result. */
     private @Nullable String resolve(String name, int depth, Set<String> open) {
         String value = values.find(name);
         if (value == null) {
             if (name.contains(DEFAULT)) {
-                // Spring asks for the whole of a name with a default first, then for the name.
+                // Spring first looks up the whole "name:default", then the name alone.
                 return null;
             }
             open.add(name);

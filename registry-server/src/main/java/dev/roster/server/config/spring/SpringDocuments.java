@@ -24,11 +24,11 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 /**
- * What Spring Boot's loaders make of a text. TOML, XML and plain text have no properties for an application.
+ * A text as loaded by Spring Boot. TOML, XML and plain text yield no properties.
  *
  * @param documents in their order; later ones win
  * @param complete whether these are all; a text with more than {@link DocumentProperties} allows is not read
- * @param flaw why the text cannot be read, null if it can; only what was stored before that was refused has one
+ * @param flaw why the text cannot be loaded, else null; set only for texts stored before such errors were rejected
  */
 public record SpringDocuments(List<SpringDocument> documents, boolean complete, @Nullable DocumentError flaw) {
     private static final SpringDocuments NONE = new SpringDocuments(List.of(), true, null);
@@ -46,7 +46,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
             return NONE;
         }
         try {
-            // Boot's loaders have no bounds: what aliases unfold to is counted before they do it.
+            // Boot's loaders are unbounded, so measure alias expansion first.
             DocumentProperties places = DocumentProperties.read(format, content);
             return places.complete()
                     ? new SpringDocuments(placed(loaded(format, content), places), true, null)
@@ -59,8 +59,8 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
     }
 
     /**
-     * Tells whether Spring Boot reads a text and finds no conditions in it, if one parse can tell: it is short, and has no alias or tag. False
-     * says nothing.
+     * A fast path: true if the text is short, has no alias or tag, loads in Spring Boot and has no conditions. False is
+     * inconclusive.
      */
     static boolean isPlainlyReadable(DocumentFormat format, String content) {
         if (!hasProperties(format) || content.length() > SHORT_CHARACTERS || content.contains("*")
@@ -121,7 +121,7 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
                 : new TypedValue(value, place.getLine() + 1, place.getColumn() + 1);
     }
 
-    /** Gives properties the places of their keys, which Boot does not tell. */
+    /** Adds the positions of keys, which Boot does not report. */
     private static List<SpringDocument> placed(List<Map<String, TypedValue>> loaded, DocumentProperties places) {
         List<Map<String, DocumentProperty>> keys = new ArrayList<>();
         int last = -1;

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which document a list comes from: Spring Boot's binder takes all elements from the nearest one that has any, or has the list
- * as a whole, such as an empty one. Lists have an element 0; maps are joined.
+ * Determines which document a list comes from. Spring Boot's binder takes all elements from the highest-precedence
+ * document that has any, or that sets the whole list (to empty, say). A list has an element 0; maps are merged.
  */
 public final class SpringLists {
     private static final String FIRST = ".0";
 
-    /** Most parts of a name that are looked at: documents are not nested any deeper, and nobody writes longer names. */
+    /** Maximum name segments examined; documents are not nested any deeper. */
     private static final int MAX_PARTS = 100;
 
-    /** The last document of each list that has it, by path. */
+    /** For each list's path, the last document that defines it. */
     private final Map<String, Integer> last = new HashMap<>();
 
-    /** Looks through the documents that count, in their order; later ones win. */
+    /** Indexes the active documents, given in order; later ones win. */
     public SpringLists(List<SpringDocument> documents) {
         for (int i = 0; i < documents.size(); i++) {
             for (SpringName name : documents.get(i).names()) {
                 int first = first(name.path());
                 if (first > 0) {
-                    // Lists within it go with it.
+                    // Nested lists come from the same document as the outer one.
                     last.put(name.path().substring(0, first), i);
                 }
             }
@@ -50,7 +50,7 @@ public final class SpringLists {
         return -1;
     }
 
-    /** Returns the path of the list by which a property does not count, since another document has that list; empty if it counts. */
+    /** Returns the path of the list in another document that overrides a property; empty if there is none. */
     public String hiddenBy(int document, SpringName name) {
         if (last.isEmpty()) {
             return "";

@@ -1,19 +1,18 @@
 package dev.roster.server.config.spring;
 
 /**
- * A name of a property, and what it has in common with other ways to write it (Spring Boot reference, "Relaxed Binding").
+ * A property name with its normalized forms (Spring Boot reference, "Relaxed Binding").
  *
  * @param written the name as the document has it
- * @param path the same for all names that differ in case, hyphens and underscores, indexes in dots as well: {@code a.0} for
- *     {@code a[0]}
- * @param identity what applications take for one property: the path, or for a name that Spring does not bind, the name
+ * @param path normalized for case, hyphens and underscores, with dotted indexes: {@code a.0} for {@code a[0]}
+ * @param identity identifies the property: the path, or the written name if Spring cannot bind it
  */
 public record SpringName(String written, String path, String identity) {
 
-    /** How paths begin of what decides whether a document counts; applications have no use for it. */
+    /** The prefix of activation conditions, which applications do not use as properties. */
     private static final String CONDITIONS = "spring.config.activate.";
 
-    /** Stands for dots within brackets, which part nothing. */
+    /** Replaces dots within brackets, which are not separators. */
     private static final char DOT = '\u0000';
 
     /** Reads a name. */
@@ -59,12 +58,12 @@ public record SpringName(String written, String path, String identity) {
         return new SpringName(written, same, bound ? same : written);
     }
 
-    /** Tells whether this decides about its document, and is no property of the application. */
+    /** Returns whether this is an activation condition rather than an application property. */
     public boolean isCondition() {
         return path.startsWith(CONDITIONS);
     }
 
-    /** Returns how the paths of all names begin that begin with a text, however they are written. */
+    /** Converts a name prefix to a path prefix that matches every spelling. */
     public static String beginning(String prefix) {
         int open = prefix.lastIndexOf('[');
         return of(open > prefix.lastIndexOf(']') ? prefix.substring(0, open) : prefix).path();

@@ -24,12 +24,12 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 
 /**
- * Which documents count for an application, and which ones keep it from starting, as Spring Boot decides it when the application
- * starts. What only the application can know, such as the cloud platform that it is on, is taken as not given, and told.
+ * Determines which documents Spring Boot activates at startup and which ones prevent startup. Facts that only the
+ * application knows, such as its cloud platform, are assumed absent and reported as open.
  */
 public final class SpringStart {
 
-    /** Most documents with conditions that are looked at; the work grows with the square of it. */
+    /** Maximum documents with conditions; the work grows quadratically. */
     static final int MAX_DOCUMENTS = 300;
 
     private static final ConfigurationPropertyName PLATFORM = ConfigurationPropertyName
@@ -45,11 +45,12 @@ public final class SpringStart {
     }
 
     /**
-     * What becomes of a document.
+     * The activation result of a document.
      *
-     * @param active whether it counts for an application whose environment has nothing else
-     * @param open what only the application knows and this depends on: {@code ${name}} for a placeholder, or a cloud platform
-     * @param flaw why no application starts with it, null if one does; such a document does not count
+     * @param active whether it is active, assuming the application has no other property sources
+     * @param open its dependencies that only the application knows: {@code ${name}} for a placeholder, or a cloud
+     *     platform
+     * @param flaw why it prevents startup, else null; such a document is inactive
      */
     public record Verdict(boolean active, List<String> open, @Nullable DocumentError flaw) {
         private static final Verdict COUNTS = new Verdict(true, List.of(), null);
@@ -60,9 +61,9 @@ public final class SpringStart {
     }
 
     /**
-     * Decides.
+     * Evaluates the activation of documents.
      *
-     * @param documents all that an application takes, in their order; later ones win
+     * @param documents all that an application loads, in order; later ones win
      * @param profiles its active profiles
      * @return a verdict for each
      */
@@ -86,9 +87,9 @@ public final class SpringStart {
     }
 
     /**
-     * Returns the first reason why no application starts with the documents of a text, if there is one.
+     * Returns the first error in a text that would prevent every application from starting.
      *
-     * @param content what its format allows
+     * @param content a syntactically valid text
      */
     public static Optional<DocumentError> firstFlaw(DocumentFormat format, String content) {
         if (SpringDocuments.isPlainlyReadable(format, content)) {
@@ -106,7 +107,7 @@ public final class SpringStart {
         return telling.stream().map(SpringStart::flaw).flatMap(Optional::stream).findFirst();
     }
 
-    /** Tries a document alone, on the platform that it is for: elsewhere Boot does not look at the rest of its conditions. */
+    /** Tries a document alone on its own cloud platform; on others Boot skips the rest of its conditions. */
     private static Optional<DocumentError> flaw(SpringDocument document) {
         try {
             BootRun.run(Map.of(0, document), List.of(), platform(document));
@@ -123,7 +124,7 @@ public final class SpringStart {
                 : new DocumentError(place.line(), place.column(), problem, expected);
     }
 
-    /** Returns the platform that a document is for, null if it is for any or names none that there is. */
+    /** Returns the cloud platform that a document requires, null if it names none or an unknown one. */
     private static @Nullable String platform(SpringDocument document) {
         ConfigurationProperty property = find(document, PLATFORM);
         String name = property == null ? "" : letters(String.valueOf(property.getValue()));
@@ -139,7 +140,7 @@ public final class SpringStart {
         return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Returns a property by any of the names that Boot takes for it. */
+    /** Looks up a property with relaxed binding. */
     static @Nullable ConfigurationProperty find(SpringDocument document, ConfigurationPropertyName name) {
         ConfigurationPropertySource source = ConfigurationPropertySource
                 .from(new DocumentSource(0, document, new Budget(Integer.MAX_VALUE, Long.MAX_VALUE)));
@@ -165,7 +166,7 @@ public final class SpringStart {
         return conditions;
     }
 
-    /** One decision about many documents. */
+    /** One evaluation of a list of documents. */
     private record Decision(List<SpringDocument> documents, List<String> profiles, List<Verdict> verdicts) {
 
         void decide(Map<Integer, SpringDocument> asked) {
@@ -192,7 +193,7 @@ public final class SpringStart {
                     there.stream().forEach(index -> open.computeIfAbsent(index, _ -> new LinkedHashSet<>())
                             .add("cloud platform " + platform.toLowerCase(Locale.ROOT).replace('_', '-')));
                 } catch (FailedException e) {
-                    // Only there: nothing is known of it.
+                    // Fails only on that platform, so nothing can be reported for it.
                 }
             }
             Placeholders placeholders = new Placeholders(this::value);
@@ -205,7 +206,7 @@ public final class SpringStart {
             }
         }
 
-        /** Leaves out what fails only together with others: what asks for a property of a document that does not count. */
+        /** Drops documents that fail only in combination, by referring to a property of an inactive document. */
         private BitSet runWhatIsLeft(Map<Integer, SpringDocument> left) {
             try {
                 return run(left, null);
@@ -227,7 +228,7 @@ public final class SpringStart {
             return flaw.isPresent();
         }
 
-        /** Documents without conditions are needed only where a condition asks for what they say. */
+        /** Documents without conditions are needed only if a condition has a placeholder. */
         private BitSet run(Map<Integer, SpringDocument> asked, @Nullable String platform) throws FailedException {
             Map<Integer, SpringDocument> all = asked;
             if (documents.size() <= MAX_DOCUMENTS && asked.values().stream().anyMatch(Decision::hasPlaceholder)) {

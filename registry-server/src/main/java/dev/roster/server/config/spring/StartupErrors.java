@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.Profiles;
 
-/** Says for people why Spring Boot does not start with a document, and where that is. */
+/** Turns Spring Boot's startup exceptions into readable errors with a position in the document. */
 final class StartupErrors {
     private static final String NO_START = ": no Spring Boot application starts with it";
 

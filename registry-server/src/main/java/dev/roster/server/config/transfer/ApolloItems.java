@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The documents in what the portal of Apollo 2 writes for a namespace, whatever the file is called: a JSON list of items
- * ({@code NamespaceBOUtils} and {@code ItemDTO} of apolloconfig/apollo). An item of a namespace of properties is a property, or,
- * without a key, a comment or an empty line; other namespaces have one item {@code content}. Before version 2 files held the documents
- * themselves.
+ * Extracts documents from the Apollo 2 portal's export of a namespace, which is a JSON list of items whatever the
+ * file's extension ({@code NamespaceBOUtils} and {@code ItemDTO} of apolloconfig/apollo). In a properties namespace an
+ * item is a property or, without a key, a comment or an empty line; other namespaces have one item, {@code content}.
+ * Before version 2 the files held the documents themselves.
  */
 final class ApolloItems {
     private static final String CONTENT = "content";
 
-    /** Nobody writes properties so; a list that is cut short begins so, too. */
+    /** No real properties file starts like this, but a truncated list does. */
     private static final Pattern PROPERTIES = Pattern.compile("\\[\\s*(]\\s*\\z|\\{\\s*\")");
 
     private ApolloItems() {}
 
-    /** Tells whether a text is such a list, perhaps a broken one. */
+    /** Returns whether a text is such a list, perhaps a broken one. */
     static boolean isList(DocumentFormat format, String text) {
         String begin = text.stripLeading();
         if (!begin.startsWith("[")) {
@@ -33,7 +33,7 @@ final class ApolloItems {
         return rows.flaw() == null && !rows.rows().isEmpty() && rows.rows().stream().allMatch(ApolloItems::isItem);
     }
 
-    /** Tells whether an object is an item: Gson writes numbers always. */
+    /** Returns whether an object is an Apollo item; Gson always writes these numeric fields. */
     static boolean isItem(JsonRows.Row row) {
         return row.fields().containsKey("namespaceId") && row.fields().containsKey("lineNum");
     }

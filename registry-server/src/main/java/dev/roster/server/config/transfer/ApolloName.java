@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What Apollo calls a document. Several of these lead to the same name of an item, so its labels say which one is meant.
+ * Apollo's name of a document. Several can map to the same item name, so the item's labels disambiguate.
  *
  * @param namespace Apollo's, with the extension of its format unless that is {@code .properties}
  * @param isPublic whether all applications share it
@@ -34,12 +34,12 @@ public record ApolloName(String app, String cluster, String namespace, boolean i
                 .map(DocumentFile::stem).orElse(namespace);
     }
 
-    /** Returns the names that its item may have, the more exact one first. */
+    /** Returns the candidate item names, the more specific first. */
     public Stream<ItemName> items() {
         return Stream.of(item(true), item(false)).distinct().filter(ItemName::isValid).map(ItemName::new);
     }
 
-    /** Tells whether it means one of its {@link #items}. Labels must not contradict it; where none names the namespace, the format must fit. */
+    /** Matches one of its {@link #items} if no label contradicts it and, without a namespace label, the format fits. */
     public boolean means(ItemDetails details, DocumentFormat format) {
         Map<String, String> labels = details.labels();
         boolean sameNamespace = labels.containsKey(NAMESPACE_LABEL)

@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the portal of Apollo exports: {@code owner/appId/ENV/appId+cluster+namespace} with the extension of the format,
- * {@code .properties} if it is none of the others, and beside them {@code app.metadata}, {@code <cluster>.cluster.metadata} and
- * {@code <appId>+<namespace>.appnamespace.metadata}. As written by {@code ConfigsExportService} and {@code ConfigFileUtils} of
- * apolloconfig/apollo 2; files without folders are taken too. What is in the files {@link ApolloItems} knows.
+ * Reads an export of the Apollo portal: {@code owner/appId/ENV/appId+cluster+namespace} with the format's extension
+ * ({@code .properties} by default), next to {@code app.metadata}, {@code <cluster>.cluster.metadata} and
+ * {@code <appId>+<namespace>.appnamespace.metadata}. Follows {@code ConfigsExportService} and {@code ConfigFileUtils}
+ * of apolloconfig/apollo 2; also accepts files without folders. {@link ApolloItems} parses the file contents.
  */
 final class ApolloReader implements SourceReader {
     private static final String METADATA = ".metadata";
     private static final String NAMESPACE_METADATA = ".appnamespace.metadata";
     private static final int PARTS = 3;
 
-    /** Tells whether a path is one of a namespace of Apollo. */
+    /** Returns whether a path is one of a namespace of Apollo. */
     static boolean isNamespace(ArchiveEntry entry) {
         return entry.name().split("[+]", -1).length == PARTS && !entry.name().endsWith(METADATA);
     }
@@ -77,7 +77,7 @@ final class ApolloReader implements SourceReader {
                 list ? takenFor + ", " + JsonList.TAKEN_FOR : takenFor);
     }
 
-    /** Notes a namespace that is public: applications share it, so it keeps its own name. */
+    /** Records a public namespace; applications share it, so it keeps its own name. */
     private static void addOpen(ArchiveEntry entry, Set<String> open) {
         String json = entry.description(ImportLimits.MAX_DOCUMENT_BYTES);
         if (DocumentFormat.JSON.check(json).isEmpty()) {
@@ -91,7 +91,7 @@ final class ApolloReader implements SourceReader {
         }
     }
 
-    /** Returns the environment to take, null if the archive knows none. */
+    /** Returns the environment to import, null if the archive has none. */
     private static @Nullable String environment(List<ArchiveEntry> entries, SourceOptions options) {
         Set<String> environments = new TreeSet<>();
         entries.stream().filter(ApolloReader::isNamespace).map(ApolloReader::environmentOf).filter(Objects::nonNull)

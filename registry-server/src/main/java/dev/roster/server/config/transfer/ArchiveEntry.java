@@ -7,22 +7,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file of an archive, unpacked only when it is read.
  *
- * @param place where it is in the archive, for people
- * @param path names of folders and of the file, parted by slashes; relative, without {@code .} and {@code ..} unless there is a
- *     flaw
+ * @param place its location in the archive, for messages
+ * @param path its slash-separated path; relative and without {@code .} and {@code ..}, unless there is an error
  * @param content unpacks it
- * @param flaw why it is not to be read whatever it is, null if it may be
+ * @param flaw why it must not be read, null if it may be
  */
 record ArchiveEntry(String place, String path, Content content, @Nullable ImportError flaw) {
 
-    /** What is in a file. */
+    /** Lazy access to a file's bytes. */
     @FunctionalInterface
     interface Content {
         /**
          * Returns the bytes.
          *
          * @throws MalformedEntryException if there are more than {@code most}, or they are damaged
-         * @throws UnusableArchiveException if all that was read is too much
+         * @throws UnusableArchiveException if the total unpacked size exceeds the limit
          */
         byte[] read(int most);
     }
@@ -36,7 +35,7 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Returns the folders, parted by slashes; empty at the top. */
+    /** Returns the slash-separated folder path; empty at the top. */
     String folder() {
         int slash = path.lastIndexOf('/');
         return slash < 0 ? "" : path.substring(0, slash);
@@ -49,17 +48,17 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
         return slash < 0 ? null : path.substring(0, slash);
     }
 
-    /** Returns the same file without a folder that it is in. */
+    /** Returns the same file relative to an enclosing folder. */
     ArchiveEntry outOf(String outer) {
         return new ArchiveEntry(place, path.substring(outer.length() + 1), content, flaw);
     }
 
-    /** Returns the same file, not to be read. */
+    /** Returns the same file, marked with an error. */
     ArchiveEntry with(ImportError found) {
         return new ArchiveEntry(place, path, content, found);
     }
 
-    /** Tells whether the file, or a folder that it is in, has a name that begins with a dot. */
+    /** Returns whether the file, or a folder that it is in, has a name that begins with a dot. */
     boolean isHidden() {
         return path.startsWith(".") || path.contains("/.");
     }
@@ -67,17 +66,17 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
     /**
      * Returns the content as text.
      *
-     * @param most most bytes
-     * @param said what texts are in that are neither marked nor in UTF-8, null if that was not said
+     * @param most maximum bytes
+     * @param said the fallback encoding for unmarked text that is not UTF-8, null if not given
      * @throws MalformedEntryException if it cannot be read
-     * @throws UnusableArchiveException if all that was read is too much
+     * @throws UnusableArchiveException if the total unpacked size exceeds the limit
      */
     DecodedText text(int most, @Nullable Charset said) {
         return DecodedText.of(content.read(most), said);
     }
 
     /**
-     * Returns the text of a file without which the others cannot be understood.
+     * Returns the text of a metadata file that the other entries depend on.
      *
      * @throws UnusableArchiveException if it cannot be read
      */

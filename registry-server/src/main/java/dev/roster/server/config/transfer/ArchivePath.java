@@ -4,7 +4,7 @@ import dev.roster.server.config.transfer.ImportException.UnusableArchiveExceptio
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which paths of archives are harmless, wherever they would be unpacked. */
+/** Validates archive paths, so that they are safe wherever they would be unpacked. */
 public final class ArchivePath {
     private static final String EXPECTED = "names parted by slashes, relative to the archive, without . and ..";
     private static final int DELETE = 0x7F;
@@ -23,7 +23,7 @@ public final class ArchivePath {
         }
     }
 
-    /** Returns a path as people may see it. */
+    /** Returns a path in a printable, truncated form. */
     static String shown(String path) {
         String printable = path.replaceAll("\\p{Cntrl}", "?");
         return printable.getBytes(StandardCharsets.UTF_8).length > ImportLimits.MAX_PATH_BYTES

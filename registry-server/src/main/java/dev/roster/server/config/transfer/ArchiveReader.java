@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what an archive is, and has it read by whoever knows that. */
+/** Detects an archive's format and delegates to the matching reader. */
 final class ArchiveReader {
     private static final String EXPECTED = "a zip file, or the JSON of consul kv export";
 
-    /** How files begin that people take for zip files, or could pack as such. */
+    /** Magic numbers of other archive formats that users mistake for zip. */
     private static final Map<String, String> OTHERS = Map.of("\u001F\u008B", "gzip", "7z\u00BC\u00AF", "7-Zip",
             "Rar!", "RAR", "\u00FD7zXZ", "xz", "BZh", "bzip2", "(\u00B5/\u00FD", "Zstandard");
 
     /**
-     * What is in an archive.
+     * The result of reading an archive.
      *
      * @param source what it was read as
-     * @param recognizedBy how that is known
+     * @param recognizedBy how the format was detected
      * @param outerFolder the folder around everything, which was left out; null if there is none
      * @param findings what was found
      */
@@ -33,9 +33,9 @@ final class ArchiveReader {
     private ArchiveReader() {}
 
     /**
-     * Reads an archive wholly.
+     * Reads an archive completely.
      *
-     * @throws UnusableArchiveException if it cannot be read, or only the caller can say how
+     * @throws UnusableArchiveException if it cannot be read, or needs an option from the caller
      */
     static Reading read(byte[] archive, ImportOptions options) {
         if (archive.length > ImportLimits.MAX_ARCHIVE_BYTES) {
@@ -60,7 +60,7 @@ final class ArchiveReader {
         return new Reading(recognized.source, recognized.by, outer, findings);
     }
 
-    /** Sorts out what nobody has put into the archive, and what is not to be read. */
+    /** Filters out files added by the operating system, and entries with errors. */
     private static List<ArchiveEntry> content(List<ArchiveEntry> all, Findings findings) {
         List<ArchiveEntry> entries = new ArrayList<>(all.size());
         for (ArchiveEntry entry : all) {
@@ -139,8 +139,8 @@ final class ArchiveReader {
     }
 
     /**
-     * Files that a system puts into folders and archives by itself: settings of macOS' Finder and of Windows' Explorer, and what
-     * macOS keeps of a file beside its content ("AppleDouble": {@code ._name}, in zips of the Finder below {@code __MACOSX}).
+     * Files that operating systems add to folders and archives: settings of the macOS Finder and Windows Explorer, and
+     * macOS file metadata ("AppleDouble": {@code ._name}, below {@code __MACOSX} in Finder zips).
      */
     static final class AddedFile {
         private static final Set<String> OF_MACOS = Set.of("__macosx", ".ds_store", ".appledouble", ".spotlight-v100",
@@ -149,7 +149,7 @@ final class ArchiveReader {
 
         private AddedFile() {}
 
-        /** Returns why a file is no content of an archive, null if it is. */
+        /** Returns why a file is ignored, null if it is real content. */
         static @Nullable String reason(String path) {
             for (String name : path.split("/", -1)) {
                 String lower = name.toLowerCase(Locale.ROOT);

@@ -22,11 +22,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes the items of a namespace as a zip: a file for each, at the top, and {@code .roster.yml}, which says what they are. Equal
- * items give equal bytes. May be used by any thread.
+ * Exports a namespace as a zip: one top-level file per item, plus the manifest {@code .roster.yml}. Equal items give
+ * identical bytes. Thread-safe.
  */
 public final class ConfigExports {
-    /** Every entry has it, the earliest that a zip can say: what changed when is not in an export. */
+    /** The fixed timestamp of every entry, the earliest that zip supports. Exports contain no change times. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
     private static final char FIRST_CONTROL = 0x7F;
@@ -34,27 +34,22 @@ public final class ConfigExports {
     private static final char LINE_SEPARATOR = 0x2028;
     private static final char PARAGRAPH_SEPARATOR = 0x2029;
 
-    /** Byte order mark, and what is no character. */
+    /** From here on: the byte order mark and noncharacters. */
     private static final char FIRST_SPECIAL = 0xFE00;
 
     private final Store store;
 
-    /** Makes the exports. */
     public ConfigExports(Store store) {
         this.store = store;
     }
 
-    /**
-     * Begins an export of a namespace as this member's replica shows it now.
-     *
-     * @return what writes it, at one revision
-     */
+    /** Starts an export of a namespace at the local replica's current revision. */
     public Export begin(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         return new Export(store.view(), namespace, item -> caller.may(Role.READER, item.place()));
     }
 
-    /** An export of one namespace at one revision. For one thread. */
+    /** An export of one namespace at one revision. Not thread-safe. */
     public static final class Export {
         private final ReadView store;
         private final ConfigView view;
@@ -76,8 +71,9 @@ public final class ConfigExports {
         /**
          * Writes the zip.
          *
-         * @throws IOException if the stream does not take it
-         * @throws dev.roster.server.store.StoreException.RevisionCompactedException if it takes so long that the revision is no longer kept
+         * @throws IOException if writing to the stream fails
+         * @throws dev.roster.server.store.StoreException.RevisionCompactedException if it takes so long that the
+         *     revision is no longer kept
          */
         public void writeTo(OutputStream stream) throws IOException {
             List<ItemKey> keys = view.itemKeys(namespace, null, wanted, Integer.MAX_VALUE);
@@ -95,7 +91,7 @@ public final class ConfigExports {
             zip.finish();
         }
 
-        /** Quotes keep names from being numbers or truth values. */
+        /** Quotes keep names from being parsed as numbers or booleans. */
         private static void describe(StringBuilder text, String file, Release release, ItemDetails details) {
             text.append("  - file: ").append(quoted(file)).append("\n    name: ")
                     .append(quoted(release.item().name().value())).append("\n    format: ")

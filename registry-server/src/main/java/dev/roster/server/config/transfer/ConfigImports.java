@@ -45,8 +45,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings many items in at once: from an archive, or from another namespace. All changes are made by one transaction, at one
- * revision; whoever reads or watches sees all of them or none. May be used by any thread; methods wait for the store.
+ * Imports many items at once, from an archive or another namespace. All changes commit in one transaction, so readers
+ * and watchers see all of them or none. Thread-safe; methods block on the store.
  */
 public final class ConfigImports {
     private static final String AREA = "config/import/";
@@ -60,13 +60,12 @@ public final class ConfigImports {
     private final Counter items;
 
     /**
-     * Makes the imports.
+     * Creates the service.
      *
-     * @param changeSets takes what is to be reviewed first
+     * @param changeSets receives imports that must be reviewed first
      * @param vault reads secrets that are copied
-     * @param stamp makes what stores the entry of the audit log, by the transaction of the import
-     * @param random names what is put before a transaction
-     * @param meters told of every import
+     * @param stamp adds the audit entry to the import's transaction
+     * @param random generates ids for the parts of a large transaction
      */
     public ConfigImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
             AuditStamp stamp,
@@ -85,11 +84,12 @@ public final class ConfigImports {
     /**
      * Imports an archive.
      *
-     * @param to where to
+     * @param to the target namespace
      * @param archive not to be changed meanwhile; see {@link ImportLimits}
-     * @param progress told how far it has come
-     * @throws ImportException why nothing was imported
-     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if the namespace asks for review, and no change set is made
+     * @param progress receives progress updates
+     * @throws ImportException if the import is rejected; nothing was changed
+     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if the namespace requires review and no
+     *     change set is created
      * @throws InvalidArgumentException if the documents are too large together
      */
     public ImportReport run(Caller caller, NamespaceName to, byte[] archive, ImportOptions options, Progress progress) {
@@ -99,16 +99,17 @@ public final class ConfigImports {
     }
 
     /**
-     * Copies the items of a namespace as they are now, without their history. Secrets are encrypted anew by the key of the
-     * namespace that they come to.
+     * Copies the current items of a namespace, without their history. Secrets are re-encrypted with the target
+     * namespace's key.
      *
-     * @param from where from
-     * @param to where to; items that are not in {@code from} stay
-     * @throws ImportException why nothing was copied
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if an item has secrets, and the caller may not read those of
-     *     {@code from}
+     * @param from the source namespace
+     * @param to the target namespace; items that are not in {@code from} stay
+     * @throws ImportException if the copy is rejected; nothing was changed
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if an item has secrets, and the caller may
+     *     not read those of {@code from}
      * @throws dev.roster.server.config.secret.SecretException if a secret cannot be decrypted
-     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if {@code to} asks for review, and no change set is made
+     * @throws dev.roster.server.config.ConfigException.ReviewRequiredException if {@code to} requires review and no
+     *     change set is created
      * @throws InvalidArgumentException if {@code from} is {@code to}, or the documents are too large together
      */
     public ImportReport copy(Caller caller, NamespaceName from, NamespaceName to, ImportOptions options,
@@ -131,7 +132,7 @@ public final class ConfigImports {
                 options, progress);
     }
 
-    /** Returns a document as the target can encrypt it. Others may read its secrets there, so only who may read them copies them. */
+    /** Returns a document for re-encryption. Needs access to its secrets, as others may read them in the target. */
     private String marked(Caller caller, Release release) {
         if (SecretText.hasToken(release.content())) {
             caller.requireSecrets(release.item().namespace(), "item " + release.item());
@@ -146,7 +147,7 @@ public final class ConfigImports {
     private ImportReport bring(Caller caller, NamespaceName to, ArchiveReader.Reading reading, ImportOptions options,
             Progress progress) {
         Findings findings = reading.findings();
-        // Before anything is compared with what is there, which would tell of it.
+        // Check access before comparing with existing items, which would reveal information about them.
         findings.candidates().forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
         progress.reached(Phase.READING, findings.candidates().size(), findings.candidates().size());
         ReadView view = Outcome.await(store.linearizableView());
@@ -165,7 +166,7 @@ public final class ConfigImports {
                 : draft(caller, about, seen, reports, view.revision().value());
     }
 
-    /** Makes drafts of the changes. An item that changes meanwhile is noticed when they are published. */
+    /** Creates a change set from the changes. Concurrent item changes are detected when it is published. */
     private ImportReport draft(Caller caller, About about, ImportPlan plan, Reports reports, long revision) {
         requireNoConflict(plan, reports, revision);
         Long id = plan.changes().isEmpty()
@@ -209,7 +210,7 @@ public final class ConfigImports {
         return reports.of(plans.getLast(), made, made.getFirst().release().entry().revision());
     }
 
-    /** Carries out a plan that changes no document. Returns the revision that shows its labels. */
+    /** Applies a plan that changes only labels, and returns the revision that has them. */
     private long labelOnly(ReadView view, NamespaceName to, ImportPlan plan) {
         Set<ItemKey> unlabeled = plan.missingLabels(view).keySet();
         if (unlabeled.isEmpty()) {
@@ -227,10 +228,7 @@ public final class ConfigImports {
                 plan.missingLabels(view).keySet().stream().map(item -> ItemNotes.unchanged(view, item))).toList();
     }
 
-    /**
-     * Whether a secret is the same as the one that is there is told to those only who may read that: others could find it out by
-     * trying.
-     */
+    /** Secrets are compared in plaintext only for callers who may read them; others could guess them by trial. */
     private ImportPlan plan(Caller caller, ReadView view, NamespaceName to, Findings findings, ImportOptions options) {
         List<ImportPlan.Candidate> placed = NacosReader.place(view, to, findings.candidates());
         placed.stream().filter(one -> !findings.has(one.name()))
@@ -243,7 +241,7 @@ public final class ConfigImports {
         try {
             return vault.mark(place(release.item()), release.entry().format(), release.content());
         } catch (SecretException e) {
-            // What cannot be read any more can be replaced.
+            // An unreadable secret can still be replaced.
             return release.content();
         }
     }
@@ -261,7 +259,7 @@ public final class ConfigImports {
         }
     }
 
-    /** Ends a commit that has no document to change; never leaves this class. */
+    /** Aborts a commit that has no document to change; never leaves this class. */
     private static final class NothingToDoException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

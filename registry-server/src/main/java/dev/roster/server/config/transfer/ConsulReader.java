@@ -11,12 +11,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads what {@code consul kv export} prints: a JSON array of objects with {@code key}, {@code flags} and {@code value}, which is
- * in base64 (command/kv/impexp of hashicorp/consul 1.10 and later, which add {@code namespace} and {@code partition}).
+ * Reads what {@code consul kv export} prints: a JSON array of objects with {@code key}, {@code flags} and
+ * {@code value}, which is in base64 (command/kv/impexp of hashicorp/consul 1.10 and later, which add {@code namespace}
+ * and {@code partition}).
  *
- * <p>Keys below the prefix are laid out as Spring Cloud Consul reads them: {@code config/orders,production/data} is a document
- * in YAML or properties, of which an application expects one; {@code config/orders-production.yml} is a file; all others, such as
- * {@code config/orders/pool/size}, are properties, of which those of an application become one item.
+ * <p>Keys below the prefix are laid out as Spring Cloud Consul reads them: {@code config/orders,production/data} is a
+ * document in YAML or properties, of which an application expects one; {@code config/orders-production.yml} is a file;
+ * all others, such as {@code config/orders/pool/size}, are properties, of which those of an application become one
+ * item.
  */
 final class ConsulReader {
     private final SourceOptions options;
@@ -31,7 +33,7 @@ final class ConsulReader {
     /**
      * Reads an export.
      *
-     * @throws UnusableArchiveException if it is no such JSON
+     * @throws UnusableArchiveException if the JSON is not a Consul export
      */
     static void read(String json, SourceOptions options, Findings findings) {
         JsonRows rows = JsonRows.read(json, ImportLimits.MAX_ENTRIES);
@@ -98,7 +100,7 @@ final class ConsulReader {
         if (rest.equals(options.dataKey() == null ? SourceOptions.DEFAULT_DATA_KEY : options.dataKey())) {
             addDocument(key, application, text);
         } else if (options.dataKey() == null && isDocument(file != null, text.text())) {
-            // As a property it would be lost to whoever reads the document.
+            // Imported as a property, it would be missed by applications that expect the document.
             findings.addFlaw(key, null, ImportError.of("looks like a document, but has the key of a property",
                     "prefix or dataKey to say where documents are; dataKey=data if this is a property"));
         } else {
@@ -112,7 +114,7 @@ final class ConsulReader {
                 : text.strip().lines().skip(1).findAny().isPresent() && UnnamedFormat.hasOnlyKeys(text);
     }
 
-    /** The key does not say the format: with Spring Cloud Consul a setting of the application does. */
+    /** The key does not indicate the format; in Spring Cloud Consul an application setting does. */
     private void addDocument(String key, String application, DecodedText text) {
         DocumentFormat said = options.format();
         DocumentFormat format = said == null ? UnnamedFormat.of(text.text()) : said;

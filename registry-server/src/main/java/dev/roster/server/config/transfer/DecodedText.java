@@ -13,10 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text, and what its bytes were read as. What they say themselves comes first: a byte-order mark, which is left out; zeros where
- * UTF-16 has them (as YAML 1.2.2, 5.2, and RFC 4627, 3, tell encodings apart). Then UTF-8, whose rules other texts hardly
- * ever meet by chance, then the declaration of XML, then what the caller has said. Nothing is guessed: Latin-1 and GBK cannot be
- * told apart.
+ * A decoded text with its detected encoding. Detection tries, in order: a byte order mark, which is stripped; the zero
+ * bytes of UTF-16 (as in YAML 1.2.2, 5.2, and RFC 4627, 3); valid UTF-8, which other encodings rarely are by chance;
+ * the XML declaration; the caller's encoding. Nothing is guessed, since Latin-1 and GBK cannot be told apart.
  *
  * @param text the text
  * @param charset what it was read as
@@ -33,7 +32,7 @@ record DecodedText(String text, Charset charset) {
     private static final Pattern DECLARATION = Pattern
             .compile("\\A(<\\?xml\\s[^>]{0,200}?\\bencoding\\s{0,9}=\\s{0,9}[\"'])([A-Za-z][A-Za-z0-9._-]{0,63})");
 
-    /** What a text may begin with, longer marks first. */
+    /** Byte order marks, longer ones first. */
     private enum Mark {
         UTF_32LE("\u00FF\u00FE\0\0"), UTF_32BE("\0\0\u00FE\u00FF"), UTF_8("\u00EF\u00BB\u00BF"), UTF_16LE(
                 "\u00FF\u00FE"), UTF_16BE("\u00FE\u00FF");
@@ -56,9 +55,9 @@ record DecodedText(String text, Charset charset) {
     }
 
     /**
-     * Reads a text.
+     * Decodes a text.
      *
-     * @param said what texts are in that are neither marked nor in UTF-8, null if that was not said
+     * @param said the fallback encoding for unmarked text that is not UTF-8, null if not given
      * @throws MalformedEntryException if it is in none of these
      */
     static DecodedText of(byte[] bytes, @Nullable Charset said) {
@@ -82,7 +81,7 @@ record DecodedText(String text, Charset charset) {
         return new DecodedText(required(bytes, 0, other), other);
     }
 
-    /** Returns a text in XML as it reads in UTF-8: what it declares is no longer so. */
+    /** Returns XML with its declaration changed to UTF-8, since the original encoding no longer applies. */
     DecodedText declaringUtf8() {
         return charset.equals(StandardCharsets.UTF_8)
                 ? this
@@ -119,7 +118,7 @@ record DecodedText(String text, Charset charset) {
     private static @Nullable Charset declared(byte[] bytes) {
         Matcher declaration = DECLARATION.matcher(new String(bytes, 0, Math.min(bytes.length, MAX_DECLARATION_BYTES),
                 StandardCharsets.ISO_8859_1));
-        // What is in UTF-16 would not have been read until here.
+        // A declared UTF encoding must be wrong: those have been tried already.
         return declaration.find() && !declaration.group(2).toUpperCase(Locale.ROOT).startsWith("UTF")
                 && Charset.isSupported(declaration.group(2)) ? Charset.forName(declaration.group(2)) : null;
     }
@@ -137,7 +136,7 @@ record DecodedText(String text, Charset charset) {
         if (text.indexOf(REPLACEMENT) < 0) {
             return text;
         }
-        // It may stand for what could not be read, or for itself. Only then is it worth the memory to find out.
+        // U+FFFD may be a decoding error or a real character. Only then is the strict decode worth its memory.
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, bytes.length - from)).toString();
         } catch (CharacterCodingException e) {
@@ -145,7 +144,7 @@ record DecodedText(String text, Charset charset) {
         }
     }
 
-    /** Says which byte does not fit. */
+    /** Builds an error that locates the first invalid byte. */
     private static MalformedEntryException malformed(byte[] bytes, int from, Charset charset) {
         CharsetDecoder decoder = charset.newDecoder();
         ByteBuffer input = ByteBuffer.wrap(bytes, from, bytes.length - from);

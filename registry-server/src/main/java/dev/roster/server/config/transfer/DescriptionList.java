@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the YAML file by which an archive describes its other entries: a list of mappings below one key. */
+/** Reads an archive's YAML manifest: a list of mappings below one key. */
 final class DescriptionList {
     private DescriptionList() {}
 

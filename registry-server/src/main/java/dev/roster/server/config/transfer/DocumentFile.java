@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The name of a file that holds a document, taken apart.
+ * A document's file name, split into stem and format.
  *
  * @param stem the name without the extension, not empty
- * @param format what the extension says
+ * @param format derived from the extension
  */
 public record DocumentFile(String stem, DocumentFormat format) {
     private static final Map<String, DocumentFormat> FORMATS = Map.of("yaml", DocumentFormat.YAML, "yml",
             DocumentFormat.YAML, "properties", DocumentFormat.PROPERTIES, "json", DocumentFormat.JSON, "toml",
             DocumentFormat.TOML, "xml", DocumentFormat.XML, "txt", DocumentFormat.TEXT);
 
-    /** Takes a name apart; empty if it has no extension of a document. */
+    /** Parses a file name; empty if it has no document extension. */
     public static Optional<DocumentFile> of(String name) {
         int dot = name.lastIndexOf('.');
         DocumentFormat format = dot < 1 ? null : FORMATS.get(name.substring(dot + 1).toLowerCase(Locale.ROOT));
@@ -41,8 +41,8 @@ public record DocumentFile(String stem, DocumentFormat format) {
      *
      * @param format how it is written
      * @param content the document
-     * @param details what the archive says of it
-     * @param takenFor what the entry was taken for, for people
+     * @param details its details from the archive
+     * @param takenFor how the entry was interpreted, for the report
      */
     record Found(DocumentFormat format, String content, ItemDetails details, String takenFor) {
         Found(DocumentFormat format, String content, String takenFor) {

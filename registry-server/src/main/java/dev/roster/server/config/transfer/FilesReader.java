@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a folder of documents, such as a Git working tree that Spring Cloud Config serves ({@code application.yml},
- * {@code orders-production.yml}, folders by application; see its reference, "Git Backend"). Hidden files and folders, such as
- * {@code .git}, and files without an extension of a document are ignored.
+ * {@code orders-production.yml}, folders by application; see its reference, "Git Backend"). Hidden files and folders,
+ * such as {@code .git}, and files without an extension of a document are ignored.
  */
 final class FilesReader implements SourceReader {
     private static final String SHARED = "application";
 
     /**
-     * Whose document a file is.
+     * The item that a file maps to.
      *
      * @param name name of the item, null if no application reads the file
-     * @param takenFor what it was taken for, or why it is passed over
+     * @param takenFor how it was interpreted, or why it is skipped
      */
     private record Place(@Nullable String name, String takenFor) {}
 
@@ -41,7 +41,7 @@ final class FilesReader implements SourceReader {
         }
     }
 
-    /** The portal of Apollo exports a single namespace as a file that is called like a document, but is none. */
+    /** The Apollo portal exports a single namespace as an item list in a file that is named like a document. */
     private static Found document(DocumentFormat format, String text, String takenFor) {
         return ApolloItems.isList(format, text)
                 ? new Found(format, ApolloItems.document(format, text),
@@ -76,7 +76,7 @@ final class FilesReader implements SourceReader {
         return Optional.ofNullable(onSearchPath(folder, stem, paths, label).name);
     }
 
-    /** Decides as Spring Cloud Config does: an application asks for files with its name, and for those called application. */
+    /** As in Spring Cloud Config, an application reads files with its own name and those named "application". */
     private static Place onSearchPath(String folder, String stem, SearchPaths paths, @Nullable String label) {
         SearchPaths.Place found = paths.find(folder).orElse(null);
         if (found == null) {
@@ -104,8 +104,8 @@ final class FilesReader implements SourceReader {
     }
 
     /**
-     * Returns the name of the item. {@code application} in a folder is what the application of that name has, and a file that
-     * begins with the name of its folder needs it only once; other folders become the beginning of the name, with dots.
+     * Returns the item name. {@code application} in a folder maps to the application named by the folder, and a file
+     * that starts with its folder's name does not repeat it. Other folders become a dotted prefix.
      */
     static String name(String folder, String stem) {
         if (folder.isEmpty()) {

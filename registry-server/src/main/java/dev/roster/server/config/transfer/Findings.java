@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what is found in an archive: items, by name, and what is none. For one thread. */
+/** Collects the items of an archive by name, and its ignored and malformed entries. Not thread-safe. */
 final class Findings {
     private final SortedMap<ItemName, Candidate> candidates = new TreeMap<>();
     private final List<ImportedItem> rest = new ArrayList<>();
@@ -27,10 +27,10 @@ final class Findings {
     private final @Nullable Charset encoding;
 
     /**
-     * Begins with nothing.
+     * Creates an empty collection.
      *
-     * @param comment comment of the versions that are to be made
-     * @param encoding what texts are in that are neither marked nor in UTF-8, null if that was not said
+     * @param comment the comment for the new versions
+     * @param encoding the fallback encoding for unmarked text that is not UTF-8, null if not given
      */
     Findings(@Nullable String comment, @Nullable Charset encoding) {
         this.comment = comment;
@@ -38,9 +38,9 @@ final class Findings {
     }
 
     /**
-     * Adds a file as an item, or what is wrong with it.
+     * Adds a file as an item, or records its error.
      *
-     * @param reading makes a document of the text, or refuses what is said of it with {@link InvalidArgumentException}
+     * @param reading converts the text to a document; throws {@link InvalidArgumentException} for invalid details
      */
     void addFile(ArchiveEntry entry, String name, Function<String, Found> reading) {
         try {
@@ -54,9 +54,9 @@ final class Findings {
     }
 
     /**
-     * Adds an item, or what is wrong with it.
+     * Adds an item, or records its error.
      *
-     * @param charset what its bytes were read as, null if there were none
+     * @param charset the detected encoding, null if the content was not decoded from bytes
      */
     void add(String entry, String name, @Nullable Charset charset, Found found) {
         try {
@@ -91,15 +91,15 @@ final class Findings {
     }
 
     /**
-     * Adds an entry that is no configuration.
+     * Adds an entry that is not configuration.
      *
-     * @param reason why it is none, for people
+     * @param reason why it is ignored, for the report
      */
     void ignore(String entry, String reason) {
         rest.add(new ImportedItem(entry, null, Outcome.IGNORED, null, null, reason, null, null));
     }
 
-    /** Tells whether an item of a name was found. */
+    /** Returns whether an item of a name was found. */
     boolean has(ItemName name) {
         return candidates.containsKey(name);
     }
@@ -109,12 +109,12 @@ final class Findings {
         return candidates.values();
     }
 
-    /** Returns what is malformed or no configuration, in the order in which it was found. */
+    /** Returns the malformed and ignored entries, in the order found. */
     List<ImportedItem> rest() {
         return rest;
     }
 
-    /** Returns how much of what was found cannot be imported. */
+    /** Returns the number of malformed entries. */
     long malformed() {
         return rest.stream().filter(item -> item.outcome() == Outcome.MALFORMED).count();
     }

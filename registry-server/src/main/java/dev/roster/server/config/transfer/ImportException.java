@@ -1,6 +1,6 @@
 package dev.roster.server.config.transfer;
 
-/** Why an import was not made. Nothing was changed. */
+/** An import failed. Nothing was changed. */
 public abstract sealed class ImportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public abstract sealed class ImportException extends RuntimeException {
         super(message);
     }
 
-    /** This member makes another import at the moment. */
+    /** Another import is running on this member. */
     public static final class ImportBusyException extends ImportException {
         private static final long serialVersionUID = 1L;
 
@@ -17,7 +17,7 @@ public abstract sealed class ImportException extends RuntimeException {
         }
     }
 
-    /** Items are there with other content, and the caller did not say what is to become of them. */
+    /** Items exist with different content, and the caller chose no conflict resolution. */
     public static final class ImportConflictException extends ImportException {
         private static final long serialVersionUID = 1L;
 
@@ -28,7 +28,7 @@ public abstract sealed class ImportException extends RuntimeException {
             this.report = report;
         }
 
-        /** Returns what would have become of each entry. */
+        /** Returns the outcome that each entry would have had. */
         public ImportReport report() {
             return report;
         }
@@ -45,7 +45,6 @@ public abstract sealed class ImportException extends RuntimeException {
             this.name = name;
         }
 
-        /** Returns the name. */
         public String name() {
             return name;
         }
@@ -62,13 +61,13 @@ public abstract sealed class ImportException extends RuntimeException {
             this.report = report;
         }
 
-        /** Returns what would have become of each entry. */
+        /** Returns the outcome that each entry would have had. */
         public ImportReport report() {
             return report;
         }
     }
 
-    /** An archive that is not read any further: damaged, too large, or made to do harm. */
+    /** The archive is rejected as a whole: damaged, too large or malicious. */
     public static final class UnusableArchiveException extends ImportException {
         private static final long serialVersionUID = 1L;
 
@@ -77,7 +76,7 @@ public abstract sealed class ImportException extends RuntimeException {
         private final String expected;
 
         /**
-         * Refuses an archive.
+         * Creates the exception.
          *
          * @param entry which entry, empty if it is the archive as a whole
          * @param problem what is wrong

@@ -8,21 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * How an archive is read and what is done with it.
  *
- * @param archive what is said of the archive
- * @param conflict what becomes of items that are there with other content
- * @param preview whether only to tell what would be done
+ * @param archive how to read the archive
+ * @param conflict how to handle existing items with different content
+ * @param preview whether this is a dry run
  * @param skipMalformed whether to import the rest when some of it is malformed
  * @param comment comment of the versions, null for none
- * @param changeSet the change set that is made of the changes instead of publishing them, null to publish
+ * @param changeSet the change set to create instead of publishing, null to publish
  */
 public record ImportOptions(SourceOptions archive, ConflictChoice conflict, boolean preview, boolean skipMalformed,
         @Nullable String comment, @Nullable About changeSet) {
 
-    /** What holds when nothing is said. */
     public static final ImportOptions DEFAULT = new ImportOptions(SourceOptions.DEFAULT, ConflictChoice.FAIL, false,
             false, null);
 
-    /** Refuses what cannot be, with {@link InvalidArgumentException}. */
+    /** Rejects an invalid comment or combination with {@link InvalidArgumentException}. */
     public ImportOptions {
         Publication.checkComment(comment);
         if (changeSet != null && conflict == ConflictChoice.OVERWRITE) {
@@ -31,39 +30,37 @@ public record ImportOptions(SourceOptions archive, ConflictChoice conflict, bool
         }
     }
 
-    /** Makes those of an import that publishes. */
+    /** Creates options for an import that publishes directly. */
     public ImportOptions(SourceOptions archive, ConflictChoice conflict, boolean preview, boolean skipMalformed,
             @Nullable String comment) {
         this(archive, conflict, preview, skipMalformed, comment, null);
     }
 
-    /** Returns the same, making a change set with this title; publishing if it is null. */
+    /** Returns a copy that creates a change set with this title, or publishes if it is null. */
     public ImportOptions asChangeSet(@Nullable String title) {
         return new ImportOptions(archive, conflict, preview, skipMalformed, comment,
                 title == null ? null : new About(title, null));
     }
 
-    /** Returns the same with another choice for conflicts. */
     public ImportOptions with(ConflictChoice choice) {
         return new ImportOptions(archive, choice, preview, skipMalformed, comment, changeSet);
     }
 
-    /** Returns the same for another archive. */
     public ImportOptions with(SourceOptions other) {
         return new ImportOptions(other, conflict, preview, skipMalformed, comment, changeSet);
     }
 
-    /** Returns the same, only to tell what would be done. */
+    /** Returns a copy for a dry run. */
     public ImportOptions asPreview() {
         return new ImportOptions(archive, conflict, true, skipMalformed, comment, changeSet);
     }
 
-    /** Returns the same, importing what is not malformed. */
+    /** Returns a copy that skips malformed entries. */
     public ImportOptions skippingMalformed() {
         return new ImportOptions(archive, conflict, preview, true, comment, changeSet);
     }
 
-    /** What becomes of an item that is there with other content. */
+    /** How to handle an existing item with different content. */
     public enum ConflictChoice {
         /** Nothing is imported at all. */
         FAIL,
@@ -71,7 +68,7 @@ public record ImportOptions(SourceOptions archive, ConflictChoice conflict, bool
         SKIP,
         /** What is imported becomes its next version; its history stays. */
         NEW_VERSION,
-        /** What is imported becomes its next version, and the versions before it are forgotten. */
+        /** What is imported becomes its next version, and its earlier versions are deleted. */
         OVERWRITE
     }
 }

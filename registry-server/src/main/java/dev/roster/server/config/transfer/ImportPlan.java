@@ -31,15 +31,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of each item of an import, decided from what is there.
+ * The outcome of each item of an import, computed from the current state.
  *
  * @param steps one for each item, by name
- * @param choice what becomes of items that are there with other content
+ * @param choice how to handle existing items with different content
  */
 record ImportPlan(List<Step> steps, ConflictChoice choice) {
 
     /**
-     * What becomes of one item.
+     * The outcome for one item.
      *
      * @param candidate what is imported
      * @param key which item
@@ -61,7 +61,7 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                     candidate.publication().format(), candidate.encoding(), takenFor(), version, null);
         }
 
-        /** What the entry was taken for, and what applications take otherwise in it than it looks. */
+        /** Describes how the entry was interpreted, followed by its lint warnings. */
         private String takenFor() {
             List<DocumentError> hints = LintWarnings.of(candidate.publication().format(),
                     candidate.publication().content());
@@ -72,9 +72,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     }
 
     /**
-     * Decides.
+     * Compares the candidates with the existing items.
      *
-     * @param marked returns the document of an item as its author would write it, with marks in front of its secrets
+     * @param marked returns an item's document with its secrets decrypted and marked
      */
     static ImportPlan of(ConfigView view, NamespaceName to, Collection<Candidate> candidates, ConflictChoice choice,
             Function<Release, String> marked) {
@@ -106,7 +106,7 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         };
     }
 
-    /** A document that was published with a byte-order mark is the same as the one that an export brings back without. */
+    /** Ignores a byte order mark, which a stored document may have but its re-imported export does not. */
     private static String unmarked(String content) {
         return content.startsWith("\uFEFF") ? content.substring(1) : content;
     }
@@ -122,9 +122,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     }
 
     /**
-     * Returns what is to be done beside the changes, given what is there.
+     * Returns the extra operations: history deletion and item details.
      *
-     * @param allDetails whether the source knows owners and labels; if not, those that are there stay
+     * @param allDetails whether the source has complete owners and labels; if not, existing ones are kept
      */
     List<Operation> further(ReadView view, boolean allDetails) {
         List<Operation> operations = new ArrayList<>();
@@ -142,7 +142,7 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         return operations;
     }
 
-    /** Returns new details for the unchanged items that lack labels by which Apollo's clients find them. What is there wins. */
+    /** Returns completed details for unchanged items that lack Apollo's lookup labels. Existing values win. */
     Map<ItemKey, ItemDetails> missingLabels(ReadView view) {
         Map<ItemKey, ItemDetails> completed = new LinkedHashMap<>();
         for (Step step : steps) {
@@ -158,9 +158,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     }
 
     /**
-     * Tells what becomes of the items.
+     * Returns the report entries.
      *
-     * @param made what came of the changes, in their order; empty if they were not made
+     * @param made the results of the changes, in order; empty if they were not committed
      */
     List<ImportedItem> items(List<Published> made) {
         List<ImportedItem> items = new ArrayList<>(steps.size());
@@ -179,12 +179,12 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     /**
      * An item that is to be imported.
      *
-     * @param entry where it was found, for people
+     * @param entry where it was found, for the report
      * @param name what it is to be called
-     * @param publication its document, which is good
-     * @param details what is said of it; their number does not matter
-     * @param encoding what its bytes were read as, null if there were none
-     * @param takenFor what the entry was taken for, for people
+     * @param publication its validated document
+     * @param details its details; their number is ignored
+     * @param encoding the detected encoding, null if the content was not decoded from bytes
+     * @param takenFor how the entry was interpreted, for the report
      */
     record Candidate(String entry, ItemName name, Publication publication, ItemDetails details,
             @Nullable String encoding,

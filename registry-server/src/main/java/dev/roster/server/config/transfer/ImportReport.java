@@ -8,15 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of an import, or would.
+ * The result of an import or a dry run.
  *
- * @param namespace where to
+ * @param namespace the target namespace
  * @param source what it was read as
- * @param recognizedBy how that is known
+ * @param recognizedBy how the format was detected
  * @param outerFolder the folder around everything, which was left out; null if there is none
- * @param preview whether nothing was done
- * @param revision the store revision of all changes; of what was looked at if there are none
- * @param items what becomes of each entry: items by name, then malformed and ignored entries in the order of the archive
+ * @param preview whether it was a dry run
+ * @param revision the store revision of the changes, or the one that was read if there are none
+ * @param items what becomes of each entry: items by name, then malformed and ignored entries in the order of the
+ *     archive
  * @param changeSet id of the change set that has the changes as drafts, null if none was made
  */
 public record ImportReport(NamespaceName namespace, ImportSource source, String recognizedBy,
@@ -32,14 +33,14 @@ public record ImportReport(NamespaceName namespace, ImportSource source, String 
     }
 
     /**
-     * What becomes of one entry.
+     * The result for one entry.
      *
      * @param entry where it was found: a path of the archive, a key, or an item of another namespace
      * @param name name of the item, null if it has none
      * @param outcome what becomes of it, or would
      * @param format its format, null if it is not imported
-     * @param encoding what its bytes were read as, null likewise or if there were none
-     * @param takenFor what it was taken for, or why it is no configuration; null if it is malformed
+     * @param encoding the detected encoding, null if it is not imported or was not decoded from bytes
+     * @param takenFor how it was interpreted, or why it is ignored; null if it is malformed
      * @param version the version that is current: made by the import, or there before; null if there is none (yet)
      * @param flaw why it is malformed, otherwise null
      */
@@ -48,19 +49,19 @@ public record ImportReport(NamespaceName namespace, ImportSource source, String 
 
         /** What becomes of an entry. */
         public enum Outcome {
-            /** There is no such item. */
+            /** The item did not exist. */
             CREATED,
             /** The item gets another version. */
             CHANGED,
             /** The item has this content already. */
             UNCHANGED,
-            /** The item is there with other content, and stays. */
+            /** The item exists with different content and is kept. */
             SKIPPED,
-            /** The item is there with other content, and it was not said what to do. */
+            /** The item exists with different content, and no conflict resolution was chosen. */
             CONFLICT,
             /** The entry cannot be imported. */
             MALFORMED,
-            /** The entry is no configuration. */
+            /** The entry is not configuration. */
             IGNORED
         }
     }

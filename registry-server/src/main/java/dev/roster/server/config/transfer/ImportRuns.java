@@ -17,12 +17,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The imports of this member: one at a time, because each may hold {@value ImportLimits#MAX_UNPACKED_BYTES} bytes, and how far the
- * last {@value #MAX_RUNS} have come. In memory, by whoever makes them known by a name. May be used by any thread.
+ * Runs this member's imports one at a time, because each may hold {@value ImportLimits#MAX_UNPACKED_BYTES} bytes. Keeps
+ * the progress of the last {@value #MAX_RUNS} in memory, under names that their callers choose. Thread-safe.
  */
 public final class ImportRuns {
 
-    /** How many are remembered. */
     static final int MAX_RUNS = 100;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -31,27 +30,20 @@ public final class ImportRuns {
     private final Semaphore turn = new Semaphore(1);
     private final Map<String, ImportRun> runs = new LinkedHashMap<>();
 
-    /**
-     * Begins with none.
-     *
-     * @param clock tells when something was so
-     */
     public ImportRuns(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** Told how far an import has come. */
+    /** Receives the progress of an import. */
     public interface Progress {
-        /** Notes what is being done. */
         void reached(Phase phase, int done, int total);
     }
 
     /**
-     * Makes an import, unless one is under way.
+     * Runs an import, unless another one is running.
      *
-     * @param caller for whom
-     * @param name what to call it, null if nobody will ask
-     * @param work makes it
+     * @param name the name under which to track progress, null for none
+     * @param work performs the import
      * @throws ImportBusyException if one is under way
      */
     public ImportReport run(Caller caller, @Nullable String name, Function<Progress, ImportReport> work) {
@@ -69,7 +61,7 @@ public final class ImportRuns {
             progress.reached(Phase.DONE, report.items().size(), report.items().size());
             return report;
         } catch (RuntimeException e) {
-            // Whatever it is goes on to the caller; here it is only told to whoever asks meanwhile.
+            // The caller gets the exception; this records it for progress queries.
             note(caller, name, Phase.FAILED, 0, 0, e.getMessage());
             throw e;
         } finally {
@@ -78,7 +70,7 @@ public final class ImportRuns {
     }
 
     /**
-     * Tells how far an import has come.
+     * Returns the progress of an import.
      *
      * @throws ImportNotFoundException if this member knows none of that name
      */
@@ -107,10 +99,10 @@ public final class ImportRuns {
     }
 
     /**
-     * How far an import has come.
+     * The progress of an import.
      *
-     * @param name what whoever makes it calls it
-     * @param by whose it is
+     * @param name chosen by the caller
+     * @param by the user who started it
      * @param phase what is being done
      * @param done how much of the phase is done: items that are checked, parts that are stored
      * @param total how much there is to do in the phase; 0 if that is not known
@@ -120,11 +112,10 @@ public final class ImportRuns {
     public record ImportRun(String name, String by, Phase phase, int done, int total, Instant updatedAt,
             @Nullable String problem) {
 
-        /** What is being done. */
         public enum Phase {
             /** The archive is read, and its documents are checked. */
             READING,
-            /** Parts of the transaction are stored; nobody sees them. */
+            /** Parts of the transaction are being stored; they are not visible yet. */
             STORING,
             /** All is done. */
             DONE,

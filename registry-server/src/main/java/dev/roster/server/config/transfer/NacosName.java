@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What Nacos calls a configuration within a tenant. Its item has one of {@linkplain #items three names}, and says by labels whose
- * it is. So no index is needed, and the name goes wherever the item is exported or copied. Names and labels are stored: they must
- * never change.
+ * A Nacos configuration name within a tenant. Its item has one of {@linkplain #items three names} and carries the Nacos
+ * name in labels, so no index is needed and the name survives exports and copies. Item names and labels are persisted:
+ * the mapping must never change.
  */
 public record NacosName(String group, String dataId) {
 
@@ -41,7 +41,7 @@ public record NacosName(String group, String dataId) {
     private static final Pattern UNFIT = Pattern.compile("[^A-Za-z0-9._-]+");
     private static final Pattern UNFIT_START = Pattern.compile("^[._-]+");
 
-    /** Refuses what Nacos refuses, with {@link InvalidArgumentException}. */
+    /** Rejects names that Nacos rejects, with {@link InvalidArgumentException}. */
     public NacosName {
         check("group", group, MAX_GROUP_CHARACTERS);
         check("dataId", dataId, MAX_DATA_ID_CHARACTERS);
@@ -54,7 +54,7 @@ public record NacosName(String group, String dataId) {
                 : Optional.empty();
     }
 
-    /** Returns the name that the labels of an item give it. One that does not lead back to the item counts for nothing. */
+    /** Returns the name in an item's labels, unless it does not map back to that item. */
     public static Optional<NacosName> labeled(ItemName item, ItemDetails details) {
         Map<String, String> labels = details.labels();
         String group = labels.getOrDefault(GROUP, DEFAULT_GROUP);
@@ -73,7 +73,7 @@ public record NacosName(String group, String dataId) {
         return new NacosName(DEFAULT_GROUP, complete ? item.value() : DocumentFile.nameFor(item.value(), format));
     }
 
-    /** Returns the names that its item may have, the best first: without the extension, with it, and with a hash. */
+    /** Returns the candidate item names by preference: without the extension, with it, and with a hash. */
     public List<ItemName> items() {
         return Stream.of(stem(), whole(), hashed()).distinct().filter(ItemName::isValid).map(ItemName::new).toList();
     }
@@ -83,7 +83,7 @@ public record NacosName(String group, String dataId) {
         return items().stream().map(item -> new ItemKey(namespace, item)).toList();
     }
 
-    /** Tells whether it means one of its items that has no labels. Spring asks for both {@code app} and {@code app.yaml}. */
+    /** Returns whether this name refers to an unlabeled item. Spring requests both {@code app} and {@code app.yaml}. */
     public boolean meansUnlabeled(ItemName item, DocumentFormat format) {
         return !item.value().equals(stem())
                 || format == DocumentFile.of(dataId).map(DocumentFile::format).orElse(DocumentFormat.TEXT);
@@ -99,7 +99,7 @@ public record NacosName(String group, String dataId) {
         return labels;
     }
 
-    /** Tells whether the name of one of its items leaves the extension out. */
+    /** Returns whether the name of one of its items leaves the extension out. */
     public boolean isShortenedIn(ItemName item) {
         return item.value().equals(stem()) && !stem().equals(whole());
     }

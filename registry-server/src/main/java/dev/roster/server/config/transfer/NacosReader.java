@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 
 /**
  * Reads what the console of Nacos exports: {@code group/dataId} for each configuration, and beside them either
- * {@code .metadata.yml} (Nacos 2: a list of group, data id, type, application and description) or {@code .meta.yml} (the older
- * form: lines {@code group.name~extension.app=application}). As written by {@code ConfigController} and read by
- * {@code ZipUtils} and {@code YamlParserUtil} of alibaba/nacos 1.4 and 2.5. The older form leaves its file out when no configuration
- * names an application. Nacos 3 writes the form of Nacos 2 ({@code ConfigControllerV3}).
+ * {@code .metadata.yml} (Nacos 2: a list of group, data id, type, application and description) or {@code .meta.yml}
+ * (the older form: lines {@code group.name~extension.app=application}). As written by {@code ConfigController} and read
+ * by {@code ZipUtils} and {@code YamlParserUtil} of alibaba/nacos 1.4 and 2.5. The older form leaves its file out when
+ * no configuration names an application. Nacos 3 writes the form of Nacos 2 ({@code ConfigControllerV3}).
  */
 final class NacosReader implements SourceReader {
     static final String DESCRIPTION = ".metadata.yml";
@@ -63,7 +63,7 @@ final class NacosReader implements SourceReader {
                         ImportError.of("is described, but missing", "a file of that path")));
     }
 
-    /** What is in no group cannot be a configuration of Nacos; what looks like one is not passed over. */
+    /** A file outside a group is not Nacos configuration, but one that looks like a document is an error. */
     private static void addOther(ArchiveEntry entry, Findings findings) {
         if (entry.isHidden() || DocumentFile.of(entry.name()).isEmpty()) {
             findings.ignore(entry.place(), "in no group, and no document by its name");
@@ -73,12 +73,12 @@ final class NacosReader implements SourceReader {
         }
     }
 
-    /** Tells whether files are an export in the older form that has no description: groups, as Nacos and its friends name them. */
+    /** Detects an older export without a manifest by folders that are named like Nacos groups. */
     static boolean hasLayout(List<ArchiveEntry> entries) {
         return entries.stream().anyMatch(entry -> isGroup(entry.folder()));
     }
 
-    /** Tells whether a folder can only be a group: {@code DEFAULT_GROUP}, {@code SENTINEL_GROUP}, {@code SEATA_GROUP}. */
+    /** Returns whether a folder must be a group: {@code DEFAULT_GROUP}, {@code SENTINEL_GROUP}, {@code SEATA_GROUP}. */
     static boolean isGroup(String folder) {
         return GROUP.matcher(folder).matches();
     }
@@ -111,7 +111,7 @@ final class NacosReader implements SourceReader {
         });
     }
 
-    /** Renames candidates, so that each goes to the item that has its data id already, and none to that of another data id. */
+    /** Renames candidates to the items that already have their data id, avoiding items of other data ids. */
     static List<Candidate> place(ReadView view, NamespaceName to, Collection<Candidate> candidates) {
         Set<ItemName> wanted = candidates.stream().map(Candidate::name).collect(Collectors.toCollection(HashSet::new));
         List<Candidate> placed = new ArrayList<>();

@@ -12,7 +12,7 @@ public enum NacosType {
     TEXT(DocumentFormat.TEXT), HTML(DocumentFormat.TEXT), YAML(DocumentFormat.YAML), PROPERTIES(
             DocumentFormat.PROPERTIES), JSON(DocumentFormat.JSON), TOML(DocumentFormat.TOML), XML(DocumentFormat.XML);
 
-    /** Keeps the type of what Roster stores as text: HTML, a list in JSON, a malformed document. */
+    /** Preserves the Nacos type of content stored as text: HTML, a JSON array, a malformed document. */
     private static final String LABEL = "nacos/type";
 
     private final DocumentFormat format;
@@ -21,7 +21,7 @@ public enum NacosType {
         this.format = format;
     }
 
-    /** Returns the type that was said, else that of the extension. Nacos says {@code text} when nobody has said anything. */
+    /** Returns the declared type, else the extension's. Nacos declares {@code text} when no type was chosen. */
     public static Optional<NacosType> find(String said, NacosName name) {
         return parse(said).filter(type -> type != TEXT)
                 .or(() -> DocumentFile.of(name.dataId()).map(file -> of(file.format())));
@@ -42,13 +42,13 @@ public enum NacosType {
         return format;
     }
 
-    /** Returns it as Nacos spells it. */
+    /** Returns the type's name in Nacos. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * Returns what is to be said of an item of this type that is stored in some format.
+     * Returns the details for an item of this type that is stored in the given format.
      *
      * @param description empty for none
      */

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the one folder that archives have around everything: those that GitHub and GitLab offer for download, which
- * {@code git archive --prefix} makes with the commit as their comment ({@code archive-zip.c} of git), and those that people make
- * by packing a folder. It says nothing, unless it is itself a group or the folder of an application.
+ * Detects a single folder that encloses a whole archive, as in GitHub and GitLab downloads
+ * ({@code git archive --prefix}, with the commit as the zip comment; {@code archive-zip.c} of git) or in a zipped
+ * folder. It is stripped, unless it is itself a Nacos group or an application's folder.
  */
 final class OuterFolder {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");

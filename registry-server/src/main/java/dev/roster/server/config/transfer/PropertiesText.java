@@ -1,6 +1,6 @@
 package dev.roster.server.config.transfer;
 
-/** Writes properties so that the formats of Java read the same keys and values. For one thread. */
+/** Writes properties, escaped so that Java's readers get the same keys and values. Not thread-safe. */
 public final class PropertiesText {
     private final StringBuilder text = new StringBuilder();
 
@@ -12,7 +12,7 @@ public final class PropertiesText {
         text.append('\n');
     }
 
-    /** Writes lines that are read as comments, and never as what parts documents ({@code #---}). */
+    /** Writes comment lines, making sure that none is read as a document separator ({@code #---}). */
     void addComment(String comment) {
         comment.lines().forEach(line -> {
             String said = line.strip();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads what {@link ConfigExports} writes: files at the top, and {@code .roster.yml}, which says what each of them is. */
+/** Reads what {@link ConfigExports} writes: top-level files and the manifest {@code .roster.yml}. */
 final class RosterReader implements SourceReader {
     static final String DESCRIPTION = ".roster.yml";
 

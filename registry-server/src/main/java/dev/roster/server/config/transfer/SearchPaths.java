@@ -11,14 +11,15 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server of Spring Cloud Config looks for files beside the top of its tree, as its property {@code search-paths} (Git)
- * or {@code search-locations} (native) says it: folders parted by commas, with {@code {application}}, {@code {profile}} and
- * {@code {label}} in place of names. See {@code NativeEnvironmentRepository.getLocations} of spring-cloud/spring-cloud-config.
+ * The search paths of a Spring Cloud Config server, as in its property {@code search-paths} (Git) or
+ * {@code search-locations} (native): comma-separated folders with the placeholders {@code {application}}, {@code
+ * {profile}} and {@code {label}}. See {@code NativeEnvironmentRepository.getLocations} of
+ * spring-cloud/spring-cloud-config.
  */
 public final class SearchPaths {
     private static final int MAX_CHARACTERS = 512;
 
-    /** One placeholder or star for a name at most: a pattern of several could be tried in too many ways. */
+    /** At most one placeholder or wildcard per segment, to avoid excessive backtracking. */
     private static final Pattern NAME = Pattern
             .compile("([A-Za-z0-9._-]*)(\\{application}|\\{profile}|\\{label}|\\*)?([A-Za-z0-9._-]*)");
 
@@ -31,15 +32,15 @@ public final class SearchPaths {
     }
 
     /**
-     * What the folder of a file says.
+     * The placeholder values that a folder matched.
      *
-     * @param application whose folder it is, null if it is nobody's
+     * @param application the application, null if the folder is for all
      * @param profile for which profile it is, null if it is for all
      * @param label for which label it is, null if it is for all
      */
     record Place(@Nullable String application, @Nullable String profile, @Nullable String label) {}
 
-    /** Reads what the property says, and refuses what cannot be with {@link InvalidArgumentException}. */
+    /** Parses the property value; rejects an invalid one with {@link InvalidArgumentException}. */
     public static SearchPaths of(String text) {
         if (text.length() > MAX_CHARACTERS) {
             throw refused(text);
@@ -76,17 +77,17 @@ public final class SearchPaths {
                 + " {profile}, {label} and * in a name at most, such as {application}/{profile}");
     }
 
-    /** Returns what an import calls a document in a folder, by its name without extension; empty if no application reads it. */
+    /** Returns the item name for a file stem in a folder, as in an import; empty if no application reads it. */
     public Optional<String> itemName(String folder, String stem, String label) {
         return FilesReader.nameOnSearchPath(folder, stem, this, label);
     }
 
-    /** Tells whether a path has folders for labels. */
+    /** Returns whether a path has folders for labels. */
     boolean needLabel() {
         return needLabel;
     }
 
-    /** Returns what a folder says, empty if no path leads there. */
+    /** Matches a folder against the search paths; empty if none matches. */
     Optional<Place> find(String folder) {
         return paths.stream().map(path -> path.matcher(folder)).filter(Matcher::matches).findFirst()
                 .map(found -> new Place(group(found, "application"), group(found, "profile"), group(found, "label")));

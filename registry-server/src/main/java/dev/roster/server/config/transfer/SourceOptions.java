@@ -7,17 +7,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What whoever sends an archive says of it. What is not said is found out, and told; what cannot be found out is asked for.
+ * The caller's options for reading an archive. Missing ones are detected and reported; if detection is impossible, the
+ * error asks for them.
  *
- * @param source what it is an export of, null to find out
- * @param format format of documents of which nothing else says it: neither their name nor a description
- * @param encoding what texts and names are in that are neither marked nor in UTF-8
+ * @param source the exporting product, null to detect it
+ * @param format the fallback format for documents whose name and manifest give none
+ * @param encoding the fallback encoding for unmarked texts and names that are not UTF-8
  * @param keepExtensions whether the extension of a file stays part of the item's name
- * @param keepFolder whether one folder that is around everything belongs to the names, null to find out
+ * @param keepFolder whether a single enclosing folder is part of the names, null to detect it
  * @param environment which environment of an Apollo export to take, null if it has only one
- * @param prefix begins the keys of a Consul export that are taken, without slashes at either end
- * @param dataKey ends the keys of a Consul export that hold documents, null if it is {@value #DEFAULT_DATA_KEY} as far as is known
- * @param searchPaths where a tree that Spring Cloud Config serves has its files beside the top, null for folders as they are
+ * @param prefix the key prefix to import from a Consul export, without slashes at either end
+ * @param dataKey the last segment of Consul keys that hold documents, null to assume {@value #DEFAULT_DATA_KEY}
+ * @param searchPaths the search paths of a Spring Cloud Config tree, null to take folders as they are
  * @param label which label of such a tree to take, null if it has no folders for labels
  */
 public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFormat format, @Nullable Charset encoding,
@@ -30,7 +31,6 @@ public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFor
     /** What Spring Cloud Consul looks for by default. */
     static final String DEFAULT_DATA_KEY = "data";
 
-    /** What holds when nothing is said. */
     public static final SourceOptions DEFAULT = new SourceOptions(null, null, null, false, null, null, DEFAULT_PREFIX,
             null, null, null);
 
@@ -39,7 +39,7 @@ public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFor
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,128}(/[A-Za-z0-9._-]{1,128}){0,7}");
     private static final int MAX_PREFIX_CHARACTERS = 512;
 
-    /** Refuses what cannot be, with {@link InvalidArgumentException}. */
+    /** Rejects invalid options with {@link InvalidArgumentException}. */
     public SourceOptions {
         if (environment != null && !ENVIRONMENT.matcher(environment).matches()) {
             throw new InvalidArgumentException("environment", environment, "the name of an environment, such as PRO");
@@ -59,19 +59,18 @@ public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFor
         }
     }
 
-    /** Returns the same for another source. */
     public SourceOptions with(ImportSource from) {
         return new SourceOptions(from, format, encoding, keepExtensions, keepFolder, environment, prefix, dataKey,
                 searchPaths, label);
     }
 
-    /** What an archive is an export of. */
+    /** The product that an archive was exported from. */
     public enum ImportSource {
         /** Roster itself: a zip with {@code .roster.yml}. */
         ROSTER,
         /**
-         * Nacos 1 and 2: a zip with {@code .meta.yml} or {@code .metadata.yml}, and a folder for each group; or with nothing but such
-         * folders, one of them {@code DEFAULT_GROUP}.
+         * Nacos 1 and 2: a zip with {@code .meta.yml} or {@code .metadata.yml}, and a folder for each group; or with
+         * nothing but such folders, one of them {@code DEFAULT_GROUP}.
          */
         NACOS,
         /** Apollo: a zip of files {@code appId+cluster+namespace}. */

@@ -4,8 +4,8 @@ import dev.roster.server.config.format.DocumentFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells documents in YAML and in properties apart by the way in which their lines are written, not by whether they have flaws: YAML
- * that does not parse would nearly always pass for properties.
+ * Distinguishes YAML from properties by line style rather than by parsing, because invalid YAML nearly always parses as
+ * properties.
  */
 final class UnnamedFormat {
     private int margin = -1;
@@ -15,7 +15,7 @@ final class UnnamedFormat {
 
     private UnnamedFormat() {}
 
-    /** Returns the format of a text, null if its lines are written in both ways or in none. */
+    /** Returns the format of a text, null if its lines use both styles or neither. */
     static @Nullable DocumentFormat of(String text) {
         UnnamedFormat format = read(text);
         if (format.colons == format.equals) {
@@ -24,7 +24,7 @@ final class UnnamedFormat {
         return format.colons ? DocumentFormat.YAML : DocumentFormat.PROPERTIES;
     }
 
-    /** Tells whether every line that begins something begins a key. */
+    /** Returns whether every top-level line starts with a key. */
     static boolean hasOnlyKeys(String text) {
         UnnamedFormat format = read(text);
         return (format.colons || format.equals) && !format.others;
@@ -42,7 +42,7 @@ final class UnnamedFormat {
         return format;
     }
 
-    /** Looks at a line that begins a key: what is further to the right belongs to the one before. */
+    /** Classifies a top-level line; lines that are indented further belong to the previous key. */
     private void see(String line) {
         String content = line.strip();
         int indentation = line.indexOf(content);
@@ -57,7 +57,7 @@ final class UnnamedFormat {
         others |= separator == ' ';
     }
 
-    /** Returns what parts the key from the value, a blank if nothing does. */
+    /** Returns the separator between key and value, a space if there is none. */
     private static char separator(String line) {
         int from = 0;
         char quote = line.charAt(0);

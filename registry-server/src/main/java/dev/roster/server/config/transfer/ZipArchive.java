@@ -14,9 +14,9 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a zip file (PKWARE APPNOTE 6.3.10) by its central directory alone, so that no two readers of it could see different
- * files, and with what the classes of the JDK do not tell: whether an entry is a symbolic link. Only what is asked for is
- * unpacked. What is wrong with an entry concerns that entry alone. For one thread.
+ * Reads a zip file (PKWARE APPNOTE 6.3.10) by its central directory only, so that its file list is unambiguous. Unlike
+ * the JDK's classes, it detects symbolic links. Entries are unpacked on demand, and an error in one does not affect the
+ * others. Not thread-safe.
  */
 final class ZipArchive {
     private static final int END_SIGNATURE = 0x06054b50;
@@ -31,7 +31,7 @@ final class ZipArchive {
     private static final int STORED = 0;
     private static final int DEFLATED = 8;
 
-    /** Systems by which an entry was made (APPNOTE 4.4.2), of which those of Unix say what kind of file it is. */
+    /** Host systems (APPNOTE 4.4.2) whose entries carry a Unix file type. */
     private static final int UNIX = 3;
     private static final int OS_X = 19;
     private static final int TYPE_MASK = 0xF000;
@@ -54,14 +54,14 @@ final class ZipArchive {
      * What is in an archive.
      *
      * @param entries its files, in its order
-     * @param comment what stands behind them, empty if nothing does
+     * @param comment the archive comment, empty if there is none
      */
     record Listing(List<ArchiveEntry> entries, String comment) {}
 
     /**
      * Lists the files of an archive.
      *
-     * @param said what names are in that are not in UTF-8, null if that was not said
+     * @param said the fallback encoding for names that are not UTF-8, null if not given
      * @throws UnusableArchiveException if it is damaged
      */
     static Listing read(byte[] archive, @Nullable Charset said) {
@@ -91,7 +91,7 @@ final class ZipArchive {
                         WHOLE);
             }
             ArchiveEntry entry = entry(at);
-            // Nothing is unpacked into folders, so what they are called does not matter.
+            // Nothing is extracted to disk, so folder entries are irrelevant.
             if (!entry.path().endsWith("/")) {
                 Integer other = places.putIfAbsent(entry.path(), entries.size());
                 entries.add(other == null ? entry : twice(entry));
@@ -104,7 +104,7 @@ final class ZipArchive {
         return new Listing(entries, names.comment(bytes.slice(end + END_BYTES, u16(end + 20))));
     }
 
-    /** Which of both is meant nobody can say. */
+    /** A duplicate path is ambiguous, so both entries are rejected. */
     private static ArchiveEntry twice(ArchiveEntry entry) {
         return entry.with(ImportError.of("is in the archive twice", "each path once"));
     }
@@ -204,7 +204,7 @@ final class ZipArchive {
                 }
                 read += step;
             }
-            // Whoever declares less than there is hides the rest from whoever believes it.
+            // A declared size that is too small would hide the rest from readers that trust it.
             if (read != content.length || (!inflater.finished() && inflater.inflate(new byte[1]) != 0)) {
                 throw malformed("has another size than it declares", WHOLE);
             }

@@ -8,11 +8,11 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the names of a zip file. They are in UTF-8, whether bit 11 says so or not; or in the code page of whoever made it, and then
- * perhaps once more in UTF-8 in the extra field 0x7075 (PKWARE APPNOTE 6.3.10, 4.4.4, 4.6.9 and appendix D). What is left is read
- * as IBM 437, which is what the appendix says, and which gives each byte a character of its own.
+ * Decodes the names in a zip file. They are UTF-8, whether or not bit 11 is set, or in the creator's code page,
+ * possibly with a UTF-8 copy in extra field 0x7075 (PKWARE APPNOTE 6.3.10, 4.4.4, 4.6.9 and appendix D). The last
+ * resort is IBM 437, as the appendix specifies, which maps every byte to a distinct character.
  *
- * @param said what names are in that are not in UTF-8, null if that was not said
+ * @param said the fallback encoding for names that are not UTF-8, null if not given
  */
 record ZipNames(@Nullable Charset said) {
     private static final Charset CODE_PAGE_437 = Charset.forName("IBM437");
@@ -23,7 +23,7 @@ record ZipNames(@Nullable Charset said) {
      * Returns the path of an entry, with slashes where programs for Windows write backslashes.
      *
      * @param at where the entry is in the central directory
-     * @param header how long what stands before the name is
+     * @param header the length of the header before the name
      */
     String path(ByteBuffer archive, int at, int header) {
         int length = u16(archive, at + 28);
@@ -37,7 +37,7 @@ record ZipNames(@Nullable Charset said) {
             path = new String(name, said);
         }
         if (path == null) {
-            // The second byte of a character may look like a backslash here, so that none is taken for a separator.
+            // The second byte of a character may look like a backslash here, so backslashes are not converted.
             return new String(name, CODE_PAGE_437);
         }
         String separated = path.replace('\\', '/');

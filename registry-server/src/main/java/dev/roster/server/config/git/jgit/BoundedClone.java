@@ -10,7 +10,7 @@ import org.eclipse.jgit.storage.file.FileBasedConfig;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.PackParser;
 
-/** A bare repository that takes no object beyond a size. JGit has settings for that only where it is the server. */
+/** A bare repository that limits the size of received objects. JGit has such settings only for the server side. */
 final class BoundedClone extends FileRepository {
     private final long maxBytes;
 
@@ -19,13 +19,13 @@ final class BoundedClone extends FileRepository {
         this.maxBytes = maxBytes;
     }
 
-    /** Opens the one in a folder, and makes it if the folder is empty. */
+    /** Opens the repository in a folder, creating it if the folder is empty. */
     static Repository open(Path folder, long maxBytes) throws IOException {
         NoMachineSettings.install();
         BoundedClone clone = new BoundedClone(folder, maxBytes);
         if (!clone.getObjectDatabase().exists()) {
             clone.create(true);
-            // A redirect would take the credentials to an address that nobody has checked.
+            // A redirect would send the credentials to an unchecked address.
             FileBasedConfig settings = clone.getConfig();
             settings.setBoolean("http", null, "followRedirects", false);
             settings.save();

@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a bare clone without history for each namespace, so that a fetch brings only what has changed. A clone is only a cache: it is
- * dropped when it has grown, and when a fetch has failed.
+ * Keeps a shallow bare clone per namespace, so that fetches are incremental. A clone is only a cache: it is deleted
+ * when it grows too large or a fetch fails.
  */
 public final class Clones implements Repositories {
-    /** A fetch adds two or three files, and nothing packs them together. */
+    /** Each fetch adds two or three files, and nothing repacks them. */
     private static final int MAX_FILES = 150;
     private static final Logger log = LoggerFactory.getLogger(Clones.class);
 
@@ -36,10 +36,10 @@ public final class Clones implements Repositories {
     private final Map<NamespaceName, Path> clones = new ConcurrentHashMap<>();
 
     /**
-     * Makes it.
+     * Creates the cache.
      *
-     * @param directory makes the folder for all clones when the first is needed
-     * @param threads talk to repositories; an interrupt must end their wait for a socket, as it does for virtual ones
+     * @param directory creates the parent folder when the first clone is needed
+     * @param threads run the network calls; an interrupt must abort their socket I/O, as it does for virtual threads
      */
     public Clones(Supplier<Path> directory, RemoteRules rules, ThreadFactory threads) {
         this.directory = directory;
@@ -80,7 +80,7 @@ public final class Clones implements Repositories {
         Path folder = clones.get(namespace);
         if (folder == null || !Files.isDirectory(folder) || hasGrown(folder)) {
             forget(namespace);
-            // A new name each time: a thread that was given up may still write to the old one.
+            // A new name each time: an abandoned thread may still write to the old folder.
             folder = Files.createTempDirectory(directory.get(), namespace + "-");
             clones.put(namespace, folder);
         }

@@ -47,7 +47,7 @@ final class DeployKeys {
                 return pairs.iterator().next();
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            // The parsers fail in many ways, and what they say may hold a piece of the key.
+            // The parsers throw many exception types, and their messages may contain part of the key.
         }
         throw new InvalidArgumentException("privateKey", null,
                 "a private key without a passphrase, in the form of OpenSSH or PEM; or none, and Roster makes one");

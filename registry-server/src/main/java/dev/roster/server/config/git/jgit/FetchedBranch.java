@@ -41,11 +41,11 @@ import org.eclipse.jgit.transport.TagOpt;
 import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.treewalk.TreeWalk;
 
-/** The last commit of a branch in a clone. Nothing is ever checked out, so no name in a repository becomes a path of this machine. */
+/** The head of a branch in a clone. Nothing is checked out, so names in a repository never become local paths. */
 final class FetchedBranch implements Repositories.Branch {
-    /** Tells the next fetch what the clone has. */
+    /** The ref that tells the next fetch what the clone already has. */
     private static final String FETCHED = "refs/heads/fetched";
-    /** Trees can share subtrees, so that a few bytes unfold into millions of folders. */
+    /** Trees can share subtrees, so a few bytes can expand to millions of folders. */
     private static final int MAX_ENTRIES = 100_000;
     private static final int MAX_PATH_BYTES = 1024;
 
@@ -178,7 +178,7 @@ final class FetchedBranch implements Repositories.Branch {
             requireTaken(remote.talk(clone, transport -> send(transport, id, mayBeSent)));
             return commit;
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
-            // The unchecked ones are of paths that Git does not allow.
+            // The unchecked exceptions come from paths that Git does not allow.
             if (mayBeSent.getAndSet(false)) {
                 throw FailedException.unreachable("The commit cannot be pushed: " + e.getMessage(), e);
             }
@@ -229,7 +229,7 @@ final class FetchedBranch implements Repositories.Branch {
         }
     }
 
-    /** Whoever clears {@code mayBeSent} first decides: this thread sends, or the one that has given it up says that nothing was sent. */
+    /** The first to clear {@code mayBeSent} wins: this thread sends, or the timed-out caller reports not sent. */
     private RemoteRefUpdate send(Transport transport, ObjectId id, AtomicBoolean mayBeSent) throws IOException {
         RemoteRefUpdate update = new RemoteRefUpdate(clone, null, id, remote.ref(), false, null, tip);
         try (PushConnection connection = transport.openPush()) {

@@ -6,16 +6,16 @@ import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps JGit from the machine's files of settings, from variables such as {@code GIT_SSH}, and from looking for the program git. */
+/** Isolates JGit from the host's config files, from variables such as {@code GIT_SSH}, and from the git binary. */
 public final class NoMachineSettings extends SystemReader.Delegate {
 
     private NoMachineSettings(SystemReader machine) {
         super(machine);
     }
 
-    /** Has JGit use it. JGit has one such reader for the whole process. To be called before JGit or its SSH library is used. */
+    /** Installs this as JGit's process-wide system reader. Call before using JGit or its SSH library. */
     public static synchronized void install() {
-        // Or the SSH library would make Bouncy Castle a security provider of the whole process.
+        // Otherwise the SSH library registers Bouncy Castle as a process-wide security provider.
         System.setProperty("org.apache.sshd.security.provider.BC.useNamed", "false");
         if (!(SystemReader.getInstance() instanceof NoMachineSettings)) {
             SystemReader.setInstance(new NoMachineSettings(SystemReader.getInstance()));
@@ -53,7 +53,7 @@ public final class NoMachineSettings extends SystemReader.Delegate {
             super(null, fs);
         }
 
-        /** Told nothing, JGit measures for seconds how exact the times of files are. The coarsest value is always safe. */
+        /** Without this, JGit spends seconds measuring file timestamp resolution. The coarsest value is always safe. */
         @Override
         public @Nullable String getString(String section, @Nullable String subsection, String name) {
             return section.equals("filesystem") ? "2 seconds" : super.getString(section, subsection, name);

@@ -34,10 +34,10 @@ import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
 import org.eclipse.jgit.transport.sshd.SshdSessionFactoryBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** A repository as one source reaches it. Each conversation has a thread of its own, which is given up when its time is over. */
+/** The remote repository of one source. Each exchange runs on its own thread, which is abandoned on timeout. */
 record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, ThreadFactory threads) {
 
-    /** What is said over a connection. */
+    /** An exchange over an open transport. */
     @FunctionalInterface
     interface Conversation<T> {
         T over(Transport transport) throws IOException;
@@ -47,7 +47,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         return Constants.R_HEADS + settings.location().branch();
     }
 
-    /** Has a conversation on behalf of a clone. Whatever fails is an {@link IOException} with words for a person. */
+    /** Runs an exchange for a clone. Every failure becomes an {@link IOException} with a readable message. */
     <T> T talk(Repository clone, Conversation<T> conversation) throws IOException {
         FutureTask<T> task = new FutureTask<>(() -> connect(clone, conversation));
         threads.newThread(task).start();
@@ -66,7 +66,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         }
     }
 
-    /** JGit says what it was doing; the first cause says what happened. */
+    /** JGit's message names the operation; the root cause names the failure. */
     private static String explain(Throwable failure) {
         Throwable first = failure;
         while (first.getCause() != null) {
@@ -115,7 +115,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         }
     }
 
-    /** Believes the keys that an admin has named, and none on first sight. */
+    /** Trusts only the host keys that an admin configured; no trust on first use. */
     private static final class HostKeys implements ServerKeyDatabase {
         private final List<String> fingerprints;
         private volatile @Nullable String refused;
@@ -140,7 +140,7 @@ record Remote(Settings settings, GitCredentials credentials, RemoteRules rules, 
         }
     }
 
-    /** Makes the requests of Git's smart protocol only. The dumb one has no bound, and follows pointers to other hosts. */
+    /** Allows only Git's smart protocol. The dumb protocol is unbounded and follows pointers to other hosts. */
     private static final class SmartConnections extends JDKHttpConnectionFactory {
         private static final List<String> PATHS = List.of("/info/refs", "/git-upload-pack", "/git-receive-pack");
 

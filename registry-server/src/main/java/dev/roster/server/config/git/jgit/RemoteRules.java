@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
 
 /**
- * Which repositories a member may reach, and what they may cost it.
+ * Which repositories a member may access, with time and size limits.
  *
- * @param allowedUrls what URLs must begin with; empty for all but those of plain HTTP
- * @param addresses tells which addresses may be called
- * @param trust whom to believe by HTTPS, empty for those whom the JDK does
- * @param timeout longest that one fetch or push takes
- * @param maxBytes most that one fetch brings, packed; and most of one object, unpacked
+ * @param allowedUrls allowed URL prefixes; empty allows all but plain HTTP
+ * @param addresses tests whether an address may be contacted
+ * @param trust trust managers for HTTPS, empty for the JDK's default
+ * @param timeout maximum duration of one fetch or push
+ * @param maxBytes maximum packed size of one fetch, and maximum unpacked size of one object
  */
 public record RemoteRules(List<String> allowedUrls, Predicate<InetAddress> addresses,
         Supplier<List<TrustManager>> trust, Duration timeout, long maxBytes) {
@@ -36,7 +36,7 @@ public record RemoteRules(List<String> allowedUrls, Predicate<InetAddress> addre
         return (url + "/").startsWith(allowed.endsWith("/") || allowed.endsWith(":") ? allowed : allowed + "/");
     }
 
-    /** Refuses a repository by its URL, and then by the addresses that its host has now. */
+    /** Checks a repository's URL, and then the addresses that its host currently resolves to. */
     void requireReachable(GitLocation location) throws IOException {
         if (!allows(location.url())) {
             throw new IOException("roster.git.allowed-urls does not allow the URL");

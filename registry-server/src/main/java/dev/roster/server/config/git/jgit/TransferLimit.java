@@ -21,7 +21,7 @@ import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
 import org.eclipse.jgit.util.FS;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds what a host sends in one conversation: refs, messages and pack together. As a client, JGit has no such limit. */
+/** Limits the bytes received in one exchange: refs, messages and pack. JGit's client has no such limit. */
 final class TransferLimit {
     private static final String ENCODING = "Content-Encoding";
 
@@ -32,7 +32,7 @@ final class TransferLimit {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns a connection that undoes gzip before JGit would, so that refs count at their full size. */
+    /** Returns a connection that decompresses gzip before JGit does, so that refs count at their full size. */
     HttpConnection byHttp(URL url, Proxy proxy) throws IOException {
         return new JDKHttpConnection(url, proxy) {
             @Override

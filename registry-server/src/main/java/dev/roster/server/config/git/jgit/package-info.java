@@ -1,6 +1,6 @@
 /**
- * Reaches Git repositories with JGit, by HTTP and SSH. Uses nothing of the machine: no program, no settings of Git or SSH, no key and no
- * agent. Knows no items. No class of JGit is loaded before a repository is followed.
+ * Accesses Git repositories with JGit, over HTTP and SSH. Uses nothing from the host: no programs, Git or SSH settings,
+ * keys or agent. Independent of items. No JGit class is loaded until a Git source is configured.
  */
 @NullMarked
 package dev.roster.server.config.git.jgit;
