@@ -6,11 +6,11 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * What holds of a barrier as a whole.
+ * The stored state of a barrier.
  *
  * @param parties how many have to arrive
- * @param arrived how many have, whether or not they still stand; later ones, after it has opened, are not counted
- * @param open whether all stood at it at one revision
+ * @param arrived how many have arrived, including those that left; arrivals after it opened are not counted
+ * @param open whether all parties were present at one revision
  */
 record BarrierDefinition(int parties, int arrived, boolean open) {
     private static final int VERSION = 1;
@@ -27,7 +27,7 @@ record BarrierDefinition(int parties, int arrived, boolean open) {
         return definition;
     }
 
-    /** Returns the same when one more has arrived. */
+    /** Returns the state after one more arrival. */
     BarrierDefinition next() {
         return new BarrierDefinition(parties, arrived + 1, arrived + 1 == parties);
     }

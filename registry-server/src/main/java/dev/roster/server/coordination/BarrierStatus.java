@@ -9,21 +9,21 @@ import java.util.Optional;
  * A barrier at one revision.
  *
  * @param barrier which one
- * @param phase what has become of it
+ * @param phase waiting, open or broken
  * @param parties how many have to arrive
- * @param standing how many have arrived and not gone since
- * @param created store revision that made it, which tells it from one that had its name before
+ * @param standing how many have arrived and not left
+ * @param created its creation revision, which distinguishes it from earlier barriers of the same name
  * @param revision the store revision that this shows
  */
 public record BarrierStatus(BarrierKey barrier, BarrierPhase phase, int parties, int standing, long created,
         long revision) {
 
-    /** Reads a barrier, if it is there. Nobody writes that it is broken: that follows from fewer standing than have arrived. */
+    /** Reads a barrier, if it exists. Broken is not stored: it means fewer parties are present than arrived. */
     static Optional<BarrierStatus> read(ReadView view, BarrierKey barrier) {
         return view.find(CoordinationKeys.of(barrier)).map(stored -> read(view, barrier, stored));
     }
 
-    /** Reads a barrier by what is stored of it as a whole. */
+    /** Reads a barrier from its stored definition. */
     static BarrierStatus read(ReadView view, BarrierKey barrier, KeyValue stored) {
         BarrierDefinition definition = BarrierDefinition.read(stored);
         int standing = (int) view.count(CoordinationKeys.arrivals(barrier));
@@ -38,16 +38,16 @@ public record BarrierStatus(BarrierKey barrier, BarrierPhase phase, int parties,
         return standing < definition.arrived() ? BarrierPhase.BROKEN : BarrierPhase.WAITING;
     }
 
-    /** What has become of a barrier. The first turns into one of the others, which are for good. */
+    /** The phase of a barrier. It starts as waiting; the other two are final. */
     public enum BarrierPhase {
         /** Not all parties have arrived yet. */
         WAITING,
-        /** All have arrived: whoever comes passes. */
+        /** All parties have arrived; later arrivals pass. */
         OPEN,
-        /** One has gone before all had arrived: nobody passes. */
+        /** A party left before all had arrived; no party passes. */
         BROKEN;
 
-        /** Returns the phase as people write it: in lower case. */
+        /** Returns the phase in lower case. */
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -46,26 +46,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Barriers: as many parties as were agreed on wait for each other, and all go on or none does. May be used by any thread; waits for the
- * store.
+ * Barriers: an agreed number of parties wait for each other, and either all proceed or none does. Thread-safe; blocks
+ * on the store.
  *
- * <h2>What is promised</h2>
+ * <h2>Guarantees</h2>
  * <ul>
- * <li>A barrier opens at a revision at which all parties stood at it, each by a session that lived. It stays open until it is removed:
- * whoever comes later passes.
- * <li>When one of those who stand at it goes before that, because its session ends, it gives up waiting or somebody takes it away, the
- * barrier is broken at that revision, for all who wait and all who come until it is removed. So nobody waits for one who is dead.
- * <li>A barrier is removed when nobody stands at it any more. So nobody who waited is told of another barrier with the same name.
- * <li>A request that is sent again, with the same name of the arrival, is the same arrival.
+ * <li>A barrier opens at a revision at which all parties are present, each with a live session. It stays open until it
+ * is removed, and later arrivals pass.
+ * <li>If a party leaves before that (its session ends, it gives up, or it is removed), the barrier breaks at that
+ * revision for all current and future waiters, until it is removed. So no party waits for a dead one.
+ * <li>A barrier can be removed only when no party is present, so a waiter never sees a later barrier of the same name.
+ * <li>A retried request with the same arrival id is idempotent.
  * </ul>
- * A barrier serves once; for another round it is removed, or another name is taken.
+ * A barrier is single-use; for another round, remove it or use another name.
  */
 public final class Barriers {
 
-    /** Most parties: the one that comes last compares all others in one transaction. */
+    /** Maximum parties, because the last arrival compares all others in one transaction. */
     public static final int MAX_PARTIES = 1000;
 
-    /** Most barriers of a namespace. Racing requests may exceed it. */
+    /** Maximum barriers per namespace. Racing requests may exceed it. */
     public static final int MAX_BARRIERS = 10_000;
 
     private final Store store;
@@ -75,12 +75,6 @@ public final class Barriers {
     private final MeterRegistry meters;
     private final KeyedLock turns = new KeyedLock();
 
-    /**
-     * Makes it.
-     *
-     * @param clock tells since when an arrival stands; nothing is decided by it
-     * @param meters told of arrivals
-     */
     public Barriers(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         this.store = store;
         this.sessions = sessions;
@@ -90,16 +84,16 @@ public final class Barriers {
     }
 
     /**
-     * Arrives at a barrier, making it if it is not there, and waits until it opens. Who comes when it is open passes.
+     * Arrives at a barrier, creating it if needed, and waits until it opens. Passes at once if it is already open.
      *
      * @param parties how many have to arrive, 1 to {@value #MAX_PARTIES}
-     * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most; the arrival stands on when the time is over
-     * @throws BarrierBrokenException if one has gone before all had arrived
-     * @throws PartiesMismatchException if it is there for another number of parties
+     * @param wait how long to wait, at most {@link ClaimWaiters#MAX_WAIT}; the arrival remains after a timeout
+     * @throws BarrierBrokenException if a party left before all had arrived
+     * @throws PartiesMismatchException if the barrier exists with a different number of parties
      * @throws ArrivalTakenException if another session has arrived by that name
      * @throws SessionNotFoundException if the session has ended, also while it waits, or is of another user
      * @throws TooManyBarriersException if the namespace has {@value #MAX_BARRIERS} others
-     * @throws TooManyWaitingException if too many requests wait; the arrival stands
+     * @throws TooManyWaitingException if too many requests are waiting; the arrival remains
      */
     public BarrierStatus arrive(Caller caller, BarrierKey barrier, ArrivalId id, SessionId session, int parties,
             Duration wait) {
@@ -129,16 +123,16 @@ public final class Barriers {
     }
 
     /**
-     * What came of an arrival.
+     * The result of an arrival.
      *
-     * @param created store revision that made the barrier at which it stands
+     * @param created the creation revision of the barrier
      * @param passed the barrier if it was open
      */
     private record Arrived(long created, Optional<BarrierStatus> passed) {}
 
     private Arrived arriveInTurn(BarrierKey barrier, ArrivalId id, OpenSession session, int parties) {
         return OptimisticChange.byThePresent(store, view -> {
-            // Whether it is open or broken has to be told by the barrier that is there now.
+            // Needs a linearizable view: open or broken must be judged on the current barrier.
             if (Sessions.find(view, barrier.namespace(), session.id()).isEmpty()) {
                 throw new SessionNotFoundException(session.id());
             }
@@ -197,7 +191,7 @@ public final class Barriers {
                 stored.map(present -> Compare.modifiedAt(key, present.modified())).orElseGet(() -> Compare.absent(key)),
                 Compare.absent(arrival), Compare.exists(CoordinationKeys.of(barrier.namespace(), session.id()))));
         if (next.open()) {
-            // It opens only while all others stand: a session may end at any time, which changes nothing but its arrival.
+            // Open only if all others are still present: a session can end at any time, deleting only its arrival.
             view.read(CoordinationKeys.arrivals(barrier), MAX_PARTIES).keys()
                     .forEach(other -> compares.add(Compare.exists(other.key())));
         }
@@ -210,7 +204,7 @@ public final class Barriers {
         }
     }
 
-    /** That the barrier opens at which an arrival stands. */
+    /** Waits for the barrier of an arrival to open. */
     private record Opening(Store store, BarrierKey barrier, long created, ArrivalId id,
             SessionId session) implements ClaimWaiters.Awaited<BarrierStatus> {
         @Override
@@ -245,7 +239,7 @@ public final class Barriers {
             return List.of(KeyRange.of(CoordinationKeys.of(barrier)), CoordinationKeys.arrivals(barrier));
         }
 
-        /** One more who arrives wakes nobody, unless it is the last. */
+        /** Only a deletion or the last arrival wakes waiters. */
         @Override
         public boolean matters(KeyEvent event) {
             KeyValue current = event.current();
@@ -255,10 +249,11 @@ public final class Barriers {
     }
 
     /**
-     * Leaves a barrier. One that is open stays so; one that is not is broken by that.
+     * Leaves a barrier. An open barrier stays open; any other breaks.
      *
-     * @throws ArrivalNotFoundException if the arrival does not stand (any more)
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is no editor
+     * @throws ArrivalNotFoundException if there is no such arrival (any more)
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is
+     *     no editor
      */
     public EndedArrival leave(Caller caller, BarrierKey barrier, ArrivalId id) {
         caller.require(Role.APPLICATION, barrier.place());
@@ -285,7 +280,7 @@ public final class Barriers {
             if (!own) {
                 caller.require(Role.EDITOR, barrier.place());
             }
-            // By the barrier as it is compared, it is known whether it opened before.
+            // Comparing the barrier's key makes sure that it has not opened in the meantime.
             TxnResult result = Outcome.await(store.commit(Txn.when(
                     List.of(Compare.modifiedAt(key, definition.modified()),
                             Compare.modifiedAt(arrivalKey, stored.modified())),
@@ -306,7 +301,7 @@ public final class Barriers {
     }
 
     /**
-     * Returns a barrier as this member's replica shows it.
+     * Returns a barrier from the local replica.
      *
      * @throws BarrierNotFoundException if it is not there
      */
@@ -320,12 +315,13 @@ public final class Barriers {
     }
 
     /**
-     * Lists barriers by name, as this member's replica shows them.
+     * Lists barriers by name from the local replica.
      *
      * @param prefix what names must begin with, possibly empty
      * @param limit most barriers wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public BarrierPage list(Caller caller, NamespaceName namespace, String prefix, int limit,
             BarrierPage.@Nullable Position from) {
@@ -350,11 +346,11 @@ public final class Barriers {
     }
 
     /**
-     * Removes a barrier at which nobody stands.
+     * Removes a barrier at which no party is present.
      *
      * @return the store revision of the removal
      * @throws BarrierNotFoundException if it is not there
-     * @throws BarrierInUseException if somebody stands at it
+     * @throws BarrierInUseException if a party is present
      */
     public long remove(Caller caller, BarrierKey barrier) {
         caller.require(Role.APPLICATION, barrier.place());
@@ -378,7 +374,7 @@ public final class Barriers {
     }
 
     /**
-     * A barrier, and who stands at it, at one revision.
+     * A barrier and its arrivals at one revision.
      *
      * @param status the barrier
      * @param arrivals in the order in which they came
@@ -390,7 +386,7 @@ public final class Barriers {
     }
 
     /**
-     * Some of the barriers of a namespace at one revision.
+     * A page of a namespace's barriers at one revision.
      *
      * @param revision the store revision that this shows
      * @param barriers ordered by name
@@ -402,7 +398,7 @@ public final class Barriers {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param after the last name of the page before
@@ -411,13 +407,13 @@ public final class Barriers {
     }
 
     /**
-     * A party that stands at a barrier.
+     * A party that is present at a barrier.
      *
      * @param id its name
      * @param session the session that it ends with
      * @param sessionName what the session is called, possibly empty
      * @param owner name of the user
-     * @param since by the clock of the member that took it; nothing is decided by it
+     * @param since by the clock of the member that handled the request; informational only
      * @param revision store revision that made it
      */
     public record BarrierArrival(ArrivalId id, SessionId session, String sessionName, String owner, Instant since,

@@ -18,22 +18,22 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Lists what is claimed. May be used by any thread; waits for nobody. */
+/** Lists locks, elections and semaphores. Thread-safe; never blocks. */
 public final class ClaimDirectory {
     private final Store store;
 
-    /** Makes it. */
     public ClaimDirectory(Store store) {
         this.store = store;
     }
 
     /**
-     * Lists what is claimed, and semaphores that are there, by name.
+     * Lists the claimed names of a kind, and defined semaphores, by name.
      *
      * @param prefix what names must begin with, possibly empty
      * @param limit most names wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public ClaimPage list(Caller caller, ClaimKind kind, NamespaceName namespace, String prefix, int limit,
             ClaimPage.@Nullable Position from) {
@@ -58,7 +58,7 @@ public final class ClaimDirectory {
         return new ClaimPage(view.revision().value(), lines, false);
     }
 
-    /** Returns the locks that the caller may read and for which somebody waits, by name. Other locks are not decoded. */
+    /** Returns the locks that have waiters and that the caller may read, by name. Other locks are not decoded. */
     public List<OrderedClaims> contendedLocks(Caller caller, NamespaceName namespace) {
         ReadView view = store.view();
         Map<ClaimTarget, Integer> claims = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ public final class ClaimDirectory {
                 .map(key -> CoordinationKeys.target(kind, namespace, key));
     }
 
-    /** Returns what is left of a range behind all of a name. */
+    /** Returns the rest of a range after all keys of a target. */
     private static KeyRange behind(KeyRange range, ClaimTarget target) {
         Key end = CoordinationKeys.all(target).to();
         if (end == null) {
@@ -90,7 +90,7 @@ public final class ClaimDirectory {
     }
 
     /**
-     * Some of the locks, elections or semaphores of a namespace at one revision.
+     * A page of a namespace's locks, elections or semaphores at one revision.
      *
      * @param revision the store revision that this shows
      * @param lines ordered by name
@@ -102,7 +102,7 @@ public final class ClaimDirectory {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param after the last name of the page before

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a claim at the end of its queue, once. */
+/** Appends a claim to its queue, idempotently. */
 final class ClaimPlacing {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -41,11 +41,11 @@ final class ClaimPlacing {
         this.clock = clock;
     }
 
-    /** Puts a claim, unless it stands already. When this returns, this member's replica shows it, or that it has ended since. */
+    /** Adds a claim unless it exists. On return the local replica has it, unless it has ended since. */
     void place(Caller caller, ClaimTarget target, ClaimId id, ClaimTerms terms) {
         OpenSession own = sessions.own(caller, target.namespace(), terms.session());
         Optional<Boolean> placed = OptimisticChange.byTheReplica(store, (view, isPresent) -> {
-            // What this replica shows may be over: a claim of that name may have been released by another member.
+            // The local replica may be stale: a claim with this id may have been released through another member.
             OpenSession session = isPresent
                     ? Sessions.find(view, target.namespace(), terms.session())
                             .orElseThrow(() -> new SessionNotFoundException(terms.session()))
@@ -116,7 +116,7 @@ final class ClaimPlacing {
         }
     }
 
-    /** Holds when nobody has claimed since: then whoever was first still is, or has left. */
+    /** Holds if no claim was added since the view; claims that have left since do not matter. */
     private static Compare noneSince(ClaimTarget target, ReadView view) {
         return new Compare(CoordinationKeys.claims(target), Compare.Field.CREATED, Compare.Relation.LESS,
                 view.revision().value() + 1, null);

@@ -4,10 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope;
 import java.util.Locale;
 
-/** Something that can be claimed: a lock, an election or a semaphore. It need not be there before. */
+/** A lock, an election or a semaphore, which need not exist yet. */
 public record ClaimTarget(ClaimKind kind, NamespaceName namespace, ObjectName name) {
 
-    /** Returns where it is, for the decision who may do something to it. */
+    /** Returns its scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(AccessScope.Kind.KEYS, namespace, name.value());
     }
@@ -17,21 +17,21 @@ public record ClaimTarget(ClaimKind kind, NamespaceName namespace, ObjectName na
         return kind.label() + ' ' + namespace + '/' + name;
     }
 
-    /** What can be claimed. Names of different kinds have nothing to do with each other. */
+    /** The kind of a claim target. Each kind has its own set of names. */
     public enum ClaimKind {
         /** Held by one session at a time. */
         LOCK,
-        /** Likewise; who holds it says something to all others. */
+        /** Like a lock; the holder publishes a value to all others. */
         ELECTION,
-        /** Held by as many as it has permits. */
+        /** Shared by holders up to its number of permits. */
         SEMAPHORE;
 
-        /** Returns the kind as people write it: in lower case. */
+        /** Returns the kind in lower case. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Tells whether one session at a time holds it. */
+        /** Returns whether one session at a time holds it. */
         boolean isExclusive() {
             return this != SEMAPHORE;
         }

@@ -25,15 +25,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lets requests wait until something is as they want it, each on the thread that brings it, which is a virtual one. Who waits
- * is woken by changes of the keys that matter to it alone, so that of a thousand who wait for a lock one wakes when it is released.
+ * Parks requests on their own virtual threads until a condition holds. Each waiter watches only the keys that matter to
+ * it, so releasing a lock wakes one of a thousand waiters.
  */
 public final class ClaimWaiters {
 
-    /** Longest wait: below the 30 s after which many a proxy, and the server itself, takes a connection to be idle. */
+    /** Maximum wait: below the 30 s idle timeout of many proxies and of the server itself. */
     public static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
-    /** Most requests that wait at a member: each holds a thread, a connection and a watch. */
+    /** Maximum waiting requests per member; each holds a thread, a connection and a watch. */
     public static final int MAX_WAITING = 4000;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -46,10 +46,9 @@ public final class ClaimWaiters {
     private volatile boolean closed;
 
     /**
-     * Makes it.
+     * Creates the waiters.
      *
-     * @param nanos tells how much time has passed, in nanoseconds from any point
-     * @param meters asks how many wait
+     * @param nanos a monotonic clock in nanoseconds
      */
     public ClaimWaiters(Store store, Reauthorization reauthorization, LongSupplier nanos, MeterRegistry meters) {
         this.store = store;
@@ -60,7 +59,7 @@ public final class ClaimWaiters {
                 .register(meters);
     }
 
-    /** Answers all who wait as if their time were over, and lets nobody wait: the server stops, and they may ask another. */
+    /** Ends all waits as if timed out and allows no new ones, so that on shutdown clients can try another member. */
     public void close() {
         closed = true;
         waits.forEach(CountDownLatch::countDown);
@@ -71,46 +70,45 @@ public final class ClaimWaiters {
         closed = false;
     }
 
-    /** Tells whether requests may wait. */
+    /** Returns whether requests may wait. */
     public boolean isOpen() {
         return !closed;
     }
 
     /**
-     * Something that is waited for.
+     * A condition to wait for.
      *
-     * @param <T> what is seen when it is looked at
+     * @param <T> the observed state
      */
     interface Awaited<T> {
 
-        /** Looks how it is at this member; what this throws ends the wait. */
+        /** Reads the state at this member; an exception ends the wait. */
         T look();
 
-        /** Tells whether what was seen is what is waited for. */
+        /** Returns whether the state satisfies the condition. */
         boolean isReached(T seen);
 
-        /** Returns the store revision that what was seen shows. */
+        /** Returns the store revision of the state. */
         long revision(T seen);
 
-        /** Returns the keys of which a change may bring it about. */
+        /** Returns the keys whose changes may satisfy the condition. */
         List<KeyRange> keys(T seen);
 
-        /** Tells whether a change of one of these keys is worth a look. Called on a thread of the store. */
+        /** Returns whether an event on these keys should wake the waiter. Called on a store thread. */
         default boolean matters(KeyEvent event) {
             return true;
         }
     }
 
     /**
-     * Looks at something again and again, each time one of its keys has changed, until it is reached or the time is over. It is
-     * looked at once in any case.
+     * Re-evaluates a condition whenever one of its keys changes, until it holds or the wait times out. It is evaluated
+     * at least once.
      *
-     * @param caller who waits
-     * @param needed the role that who waits must have all the time
-     * @param place where they must have it
-     * @return how it was when it was looked at last
-     * @throws TooManyWaitingException if as many wait as may
-     * @throws dev.roster.server.security.AccessException if the caller would not be let in any more
+     * @param needed the role that the caller must keep throughout the wait
+     * @param place the scope of that role
+     * @return the last observed state
+     * @throws TooManyWaitingException if the limit of waiting requests is reached
+     * @throws dev.roster.server.security.AccessException if the caller has lost access
      */
     <T> T await(Caller caller, Role needed, AccessScope place, Awaited<T> awaited, Duration wait) {
         T seen = awaited.look();
@@ -136,7 +134,7 @@ public final class ClaimWaiters {
         }
     }
 
-    /** Waits for a change; false says that the time is over. */
+    /** Waits for a change; returns false on timeout. */
     private <T> boolean changes(Caller caller, Role needed, AccessScope place, Awaited<T> awaited, T seen,
             long deadline) {
         CountDownLatch changed = new CountDownLatch(1);
@@ -145,13 +143,13 @@ public final class ClaimWaiters {
         keys.addAll(awaited.keys(seen));
         Revision after = new Revision(awaited.revision(seen));
         try (Watch _ = store.watch(keys, after, new Signal(awaited, conditions, changed))) {
-            // What has changed since the caller was let in, and before the watch began.
+            // Covers permission changes between the caller's admission and the start of the watch.
             reauthorization.present(caller).require(needed, place);
             waits.add(changed);
-            // Looked at after it was added: then either this sees the end, or the end sees the wait.
+            // Checked after registering: either this sees the close, or the close sees this wait.
             return !closed && changed.await(deadline - nanos.getAsLong(), TimeUnit.NANOSECONDS) && !closed;
         } catch (RevisionCompactedException e) {
-            // So much has happened since that it is best looked at again.
+            // The revision was compacted, so read the state again.
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

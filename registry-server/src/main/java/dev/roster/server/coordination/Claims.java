@@ -36,22 +36,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks, elections and permits of semaphores: who holds them, and who waits for them in which order. May be used by any thread;
- * waits for the store.
+ * Locks, elections and semaphore permits: their holders and their queues of waiters. Thread-safe; blocks on the store.
  *
- * <h2>What is promised</h2>
+ * <h2>Guarantees</h2>
  * <ul>
- * <li>At every revision of the store, no more is held than there is.
+ * <li>At every store revision, the permits held do not exceed the limit.
  * <li>Claims are granted in the order of the revisions that made them.
  * <li>The fencing token of a claim is greater than those of all claims that held before it.
  * <li>A claim ends with its session, at the same revision as everything else that the session holds.
- * <li>A request that is sent again, with the same name of the claim, is the same claim.
+ * <li>A retried request with the same claim id is idempotent.
  * </ul>
- * What cannot be promised is that who was told that it holds still does when it acts upon that: therefore the token.
+ * A client that was granted a claim may have lost it by the time it acts; the fencing token covers that case.
  */
 public final class Claims {
 
-    /** Most claims of one name, so that all of them can be shown. Racing requests may exceed it. */
+    /** Maximum claims per name, so that all can be listed. Racing requests may exceed it. */
     public static final int MAX_CLAIMS = 1000;
 
     private final Store store;
@@ -59,12 +58,6 @@ public final class Claims {
     private final ClaimWaiters room;
     private final MeterRegistry meters;
 
-    /**
-     * Makes it.
-     *
-     * @param clock tells since when a claim stands; nothing is decided by it
-     * @param meters told of claims
-     */
     public Claims(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
         this.store = store;
         this.placing = new ClaimPlacing(store, sessions, clock);
@@ -73,17 +66,17 @@ public final class Claims {
     }
 
     /**
-     * Claims something, and waits until it is held. A claim that stands already is waited for, whatever the terms say now.
+     * Places a claim and waits until it is granted. If the claim already exists, it waits for it and ignores new terms.
      *
-     * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most; the claim stays in the queue when the time is over
+     * @param wait how long to wait, at most {@link ClaimWaiters#MAX_WAIT}; the claim stays queued after a timeout
      * @throws SessionNotFoundException if the session has ended, also while it waits, or is of another user
      * @throws ClaimTakenException if another session has a claim of that name
      * @throws ClaimNotFoundException if the claim was taken away while it waited
      * @throws AlreadyHeldException if it is held by others, and the terms say not to wait
-     * @throws SemaphoreNotFoundException if nobody has said how many permits there are
+     * @throws SemaphoreNotFoundException if the semaphore is undefined and the terms give no limit
      * @throws LimitMismatchException if there are fewer permits than wanted, or not as many as the terms say
      * @throws TooManyClaimsException if it has {@value #MAX_CLAIMS} claims
-     * @throws TooManyWaitingException if too many requests wait; the claim stands in the queue
+     * @throws TooManyWaitingException if too many requests are waiting; the claim stays queued
      */
     public ClaimStatus claim(Caller caller, ClaimTarget target, ClaimId id, ClaimTerms terms, Duration wait) {
         caller.require(Role.APPLICATION, target.place());
@@ -96,7 +89,7 @@ public final class Claims {
         return status;
     }
 
-    /** The turn of a claim. */
+    /** Waits for a claim to be granted. */
     private record Turn(Store store, ClaimTarget target, ClaimId id,
             SessionId session) implements ClaimWaiters.Awaited<ClaimStatus> {
         @Override
@@ -122,7 +115,7 @@ public final class Claims {
             return seen.line().revision();
         }
 
-        /** Of a lock the one claim before, so that each release wakes one; of a semaphore all of them and the limit. */
+        /** A lock watches only its predecessor, so each release wakes one waiter; a semaphore watches all keys. */
         @Override
         public List<KeyRange> keys(ClaimStatus seen) {
             if (!target.kind().isExclusive()) {
@@ -135,11 +128,12 @@ public final class Claims {
     }
 
     /**
-     * Ends a claim, whether it holds or waits.
+     * Releases a held claim or withdraws a waiting one.
      *
      * @return the claim, and the store revision that ended it
-     * @throws ClaimNotFoundException if it does not stand (any more)
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is no editor
+     * @throws ClaimNotFoundException if there is no such claim (any more)
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is
+     *     no editor
      */
     public EndedClaim end(Caller caller, ClaimTarget target, ClaimId id) {
         caller.require(Role.APPLICATION, target.place());
@@ -157,16 +151,17 @@ public final class Claims {
     public record EndedClaim(StoredClaim claim, long revision, boolean wasOfCaller) {}
 
     /**
-     * Replaces what others are shown of a claim that holds.
+     * Replaces the published value of a held claim.
      *
-     * @throws ClaimNotFoundException if it does not stand (any more)
+     * @throws ClaimNotFoundException if there is no such claim (any more)
      * @throws NotHeldException if it waits
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is no editor
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is
+     *     no editor
      */
     public ClaimStatus proclaim(Caller caller, ClaimTarget target, ClaimId id, String value) {
         caller.require(Role.APPLICATION, target.place());
         CoordinationText.check("value", value, CoordinationText.MAX_VALUE_CHARACTERS);
-        // So that a claim that was granted elsewhere a moment ago is known to hold.
+        // Catch up first, to see a claim that was just granted through another member.
         Outcome.await(store.linearizableView());
         change(caller, target, id, (view, claim) -> proclaimed(view, target, claim, value));
         OrderedClaims line = OrderedClaims.read(store.view(), target);
@@ -205,16 +200,16 @@ public final class Claims {
                 .withoutPrevious();
     }
 
-    /** Returns who holds something and who waits for it, as this member's replica shows it. */
+    /** Returns the holders and waiters of a target from the local replica. */
     public OrderedClaims get(Caller caller, ClaimTarget target) {
         caller.require(Role.READER, target.place());
         return OrderedClaims.read(store.view(), target);
     }
 
     /**
-     * Waits until the claims of something are others than those that were seen, or the time is over.
+     * Waits until a target's claims differ from those that the caller has seen, or the wait times out.
      *
-     * @param seen tells whether a line is the one that the caller has seen
+     * @param seen tests whether the claims are the ones that the caller has seen
      */
     public OrderedClaims awaitChange(Caller caller, ClaimTarget target, Predicate<OrderedClaims> seen,
             Duration wait) {
@@ -222,7 +217,7 @@ public final class Claims {
         return room.await(caller, Role.READER, target.place(), new Difference(store, target, seen), wait);
     }
 
-    /** That the claims of something are others. */
+    /** Waits for a target's claims to change. */
     private record Difference(Store store, ClaimTarget target,
             Predicate<OrderedClaims> seenBefore) implements ClaimWaiters.Awaited<OrderedClaims> {
         @Override
@@ -247,14 +242,13 @@ public final class Claims {
     }
 
     /**
-     * A claim among the others of its name.
+     * A claim together with all claims on its name.
      *
      * @param line all claims of the name
      * @param claim the claim, which is among them
      */
     public record ClaimStatus(OrderedClaims line, StoredClaim claim) {
 
-        /** Tells whether it holds. */
         public boolean isHeld() {
             return position() == 0;
         }

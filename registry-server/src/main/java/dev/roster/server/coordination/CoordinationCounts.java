@@ -4,10 +4,9 @@ import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Counts what this member's replica shows, for metrics, when it is asked. */
+/** Registers a gauge of the sessions in the local replica. */
 public final class CoordinationCounts {
 
-    /** Makes it. */
     public CoordinationCounts(Store store, MeterRegistry meters) {
         Gauge.builder("roster.coordination.sessions", store,
                 replica -> replica.view().count(CoordinationKeys.sessions()))

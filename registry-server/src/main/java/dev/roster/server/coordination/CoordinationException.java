@@ -4,7 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.coordination.Counters.CounterKey;
 import java.time.Duration;
 
-/** Why coordination did not do what it was asked. Nothing was changed. */
+/** A coordination operation failed. Nothing was changed. */
 public abstract sealed class CoordinationException extends RuntimeException
         permits CoordinationException.SessionNotFoundException, CoordinationException.TooManySessionsException,
         CoordinationException.ClaimNotFoundException, CoordinationException.ClaimTakenException,
@@ -27,13 +27,11 @@ public abstract sealed class CoordinationException extends RuntimeException
 
         private final transient ClaimTarget target;
 
-        /** Makes the exception. */
         public AlreadyHeldException(ClaimTarget target) {
             super(target + " is held by others");
             this.target = target;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
@@ -46,56 +44,49 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient ClaimTarget target;
         private final transient ClaimId claim;
 
-        /** Makes the exception. */
         public ClaimNotFoundException(ClaimTarget target, ClaimId claim) {
             super("no claim " + claim + " of " + target);
             this.target = target;
             this.claim = claim;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
 
-        /** Returns which claim. */
         public ClaimId claim() {
             return claim;
         }
     }
 
-    /** There is a claim of that name already, by another session. */
+    /** The claim id is in use by another session. */
     public static final class ClaimTakenException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient ClaimTarget target;
         private final transient ClaimId claim;
 
-        /** Makes the exception. */
         public ClaimTakenException(ClaimTarget target, ClaimId claim) {
             super("claim " + claim + " of " + target + " is of another session");
             this.target = target;
             this.claim = claim;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
 
-        /** Returns which claim. */
         public ClaimId claim() {
             return claim;
         }
     }
 
-    /** It was changed by others on every attempt. */
+    /** Retries were exhausted by concurrent changes. */
     public static final class CoordinationContendedException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient String what;
 
-        /** Makes the exception. */
         public CoordinationContendedException(String what) {
             super(what + " is being changed by others");
             this.what = what;
@@ -107,26 +98,24 @@ public abstract sealed class CoordinationException extends RuntimeException
         }
     }
 
-    /** The counter says something else than expected. */
+    /** The counter does not have the expected value. */
     public static final class CounterMismatchException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient CounterKey counter;
         private final long value;
 
-        /** Makes the exception. */
         public CounterMismatchException(CounterKey counter, long value) {
             super(counter + " is at " + value);
             this.counter = counter;
             this.value = value;
         }
 
-        /** Returns which counter. */
         public CounterKey counter() {
             return counter;
         }
 
-        /** Returns what it says. */
+        /** Returns the counter's current value. */
         public long value() {
             return value;
         }
@@ -139,19 +128,17 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient CounterKey counter;
         private final long value;
 
-        /** Makes the exception. */
         public CounterOverflowException(CounterKey counter, long value) {
             super(counter + " is at " + value);
             this.counter = counter;
             this.value = value;
         }
 
-        /** Returns which counter. */
         public CounterKey counter() {
             return counter;
         }
 
-        /** Returns what it says. */
+        /** Returns the counter's current value. */
         public long value() {
             return value;
         }
@@ -164,14 +151,12 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient QueueKey queue;
         private final long id;
 
-        /** Makes the exception. */
         public ItemNotTakenException(QueueKey queue, long id) {
             super("item " + id + " of " + queue + " is not taken");
             this.queue = queue;
             this.id = id;
         }
 
-        /** Returns which queue. */
         public QueueKey queue() {
             return queue;
         }
@@ -182,21 +167,19 @@ public abstract sealed class CoordinationException extends RuntimeException
         }
     }
 
-    /** The semaphore has another number of permits than the caller says, or fewer than the caller wants. */
+    /** The semaphore's limit differs from the requested one, or is below the requested permits. */
     public static final class LimitMismatchException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient ClaimTarget target;
         private final int limit;
 
-        /** Makes the exception. */
         public LimitMismatchException(ClaimTarget target, int limit) {
             super(target + " has " + limit + " permits");
             this.target = target;
             this.limit = limit;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
@@ -207,46 +190,41 @@ public abstract sealed class CoordinationException extends RuntimeException
         }
     }
 
-    /** The claim waits, and does not hold. */
+    /** The claim is still waiting. */
     public static final class NotHeldException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient ClaimTarget target;
         private final transient ClaimId claim;
 
-        /** Makes the exception. */
         public NotHeldException(ClaimTarget target, ClaimId claim) {
             super("claim " + claim + " of " + target + " waits");
             this.target = target;
             this.claim = claim;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
 
-        /** Returns which claim. */
         public ClaimId claim() {
             return claim;
         }
     }
 
-    /** The queue holds as many items as it may. */
+    /** The queue is at its capacity. */
     public static final class QueueFullException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient QueueKey queue;
         private final int capacity;
 
-        /** Makes the exception. */
         public QueueFullException(QueueKey queue, int capacity) {
             super(queue + " is full");
             this.queue = queue;
             this.capacity = capacity;
         }
 
-        /** Returns which queue. */
         public QueueKey queue() {
             return queue;
         }
@@ -257,49 +235,44 @@ public abstract sealed class CoordinationException extends RuntimeException
         }
     }
 
-    /** There is no such semaphore, and the caller does not say how many permits it is to have. */
+    /** There is no such semaphore, and the request gives no limit to create it with. */
     public static final class SemaphoreNotFoundException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient ClaimTarget target;
 
-        /** Makes the exception. */
         public SemaphoreNotFoundException(ClaimTarget target) {
             super("no " + target);
             this.target = target;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
     }
 
-    /** There is no such session, or not any more: everything that was held by it is given up. */
+    /** The session does not exist or has ended, releasing everything it held. */
     public static final class SessionNotFoundException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient SessionId session;
 
-        /** Makes the exception. */
         public SessionNotFoundException(SessionId session) {
             super("session " + session + " has ended, or never was");
             this.session = session;
         }
 
-        /** Returns which session. */
         public SessionId session() {
             return session;
         }
     }
 
-    /** It cannot be changed so while it is held. */
+    /** The change is not possible while the object is held or waited for. */
     public static final class StillInUseException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient String what;
 
-        /** Makes the exception. */
         public StillInUseException(String what) {
             super(what + " is in use");
             this.what = what;
@@ -311,80 +284,73 @@ public abstract sealed class CoordinationException extends RuntimeException
         }
     }
 
-    /** It has as many claims as it may have. */
+    /** The target has reached its limit of claims. */
     public static final class TooManyClaimsException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient ClaimTarget target;
         private final transient Duration retryAfter;
 
-        /** Makes the exception. */
         public TooManyClaimsException(ClaimTarget target, Duration retryAfter) {
             super(target + " has too many claims");
             this.target = target;
             this.retryAfter = retryAfter;
         }
 
-        /** Returns what was claimed. */
         public ClaimTarget target() {
             return target;
         }
 
-        /** Returns when it is worth while to try again. */
+        /** Returns how long to wait before retrying. */
         public Duration retryAfter() {
             return retryAfter;
         }
     }
 
-    /** The namespace has as many counters as it may have. */
+    /** The namespace has reached its limit of counters. */
     public static final class TooManyCountersException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient NamespaceName namespace;
 
-        /** Makes the exception. */
         public TooManyCountersException(NamespaceName namespace) {
             super("namespace " + namespace + " has too many counters");
             this.namespace = namespace;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
     }
 
-    /** The namespace has as many sessions as it may have. */
+    /** The namespace has reached its limit of sessions. */
     public static final class TooManySessionsException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient NamespaceName namespace;
 
-        /** Makes the exception. */
         public TooManySessionsException(NamespaceName namespace) {
             super("namespace " + namespace + " has as many sessions as it may have");
             this.namespace = namespace;
         }
 
-        /** Returns the namespace. */
         public NamespaceName namespace() {
             return namespace;
         }
     }
 
-    /** As many requests wait as this member lets wait. */
+    /** Too many requests are waiting on this member. */
     public static final class TooManyWaitingException extends CoordinationException {
         private static final long serialVersionUID = 1L;
 
         private final transient Duration retryAfter;
 
-        /** Makes the exception. */
         public TooManyWaitingException(Duration retryAfter) {
             super("too many requests wait");
             this.retryAfter = retryAfter;
         }
 
-        /** Returns when it is worth while to try again. */
+        /** Returns how long to wait before retrying. */
         public Duration retryAfter() {
             return retryAfter;
         }

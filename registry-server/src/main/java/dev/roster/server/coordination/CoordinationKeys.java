@@ -7,7 +7,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.Locale;
 
-/** The keys of coordination, see the package's description. */
+/** The store keys of coordination; see the package documentation. */
 final class CoordinationKeys {
     private static final String ROOT = "coord/";
 
@@ -33,12 +33,12 @@ final class CoordinationKeys {
         return Key.of(prefix(target) + claim);
     }
 
-    /** Returns the key that says how much there is of something, which comes before those of its claims. */
+    /** Returns the key that holds a semaphore's limit. It sorts before the keys of the claims. */
     static Key definition(ClaimTarget target) {
         return Key.of(prefix(target));
     }
 
-    /** Returns the range of the definition of something and all its claims. */
+    /** Returns the range of a target's definition and all its claims. */
     static KeyRange all(ClaimTarget target) {
         return KeyRange.prefix(prefix(target));
     }
@@ -52,7 +52,7 @@ final class CoordinationKeys {
         return KeyRange.prefix(folder(kind, namespace) + prefix);
     }
 
-    /** Reads of what a key is a claim or the definition. */
+    /** Parses the target from the key of a claim or definition. */
     static ClaimTarget target(ClaimKind kind, NamespaceName namespace, Key key) {
         String rest = key.utf8().substring(folder(kind, namespace).length());
         return new ClaimTarget(kind, namespace, new ObjectName(rest.substring(0, rest.indexOf(BEFORE_CLAIM))));
@@ -81,14 +81,14 @@ final class CoordinationKeys {
         return KeyRange.prefix(ROOT + "queues/" + namespace + '/' + prefix);
     }
 
-    /** Reads of which counter or queue a key is. */
+    /** Parses the counter or queue name from a key. */
     static ObjectName name(Key key) {
         String text = key.utf8();
         int end = text.indexOf(BEFORE_CLAIM);
         return new ObjectName(text.substring(text.lastIndexOf('/') + 1, end < 0 ? text.length() : end));
     }
 
-    /** Returns the key that says what holds of a queue as a whole, which comes before those of its items. */
+    /** Returns the key of a queue's definition. It sorts before the keys of the items. */
     static Key definition(QueueKey queue) {
         return Key.of(prefix("queues/", queue));
     }
@@ -113,7 +113,7 @@ final class CoordinationKeys {
         return Long.parseLong(text.substring(text.indexOf(BEFORE_CLAIM) + 1));
     }
 
-    /** Returns the key that is there while a session has an item. */
+    /** Returns the key that exists while a session has taken an item. */
     static Key taking(QueueKey queue, long id) {
         return Key.of(prefix("takings/", queue) + number(id));
     }

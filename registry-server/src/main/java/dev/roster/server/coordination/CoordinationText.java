@@ -3,10 +3,10 @@ package dev.roster.server.coordination;
 import dev.roster.server.argument.InvalidArgumentException;
 import java.nio.charset.StandardCharsets;
 
-/** Bounds what programs say in words of their own. */
+/** Length limits for free text from clients. */
 final class CoordinationText {
 
-    /** Longest value that others are shown: an address, or a small JSON object. */
+    /** Maximum length of a claim's value: enough for an address or a small JSON object. */
     static final int MAX_VALUE_CHARACTERS = 4096;
 
     /** Longest name of a session. */
@@ -14,7 +14,7 @@ final class CoordinationText {
 
     private CoordinationText() {}
 
-    /** Refuses a text that is too long or cannot be stored with {@link InvalidArgumentException}. */
+    /** Rejects a text that is too long or cannot be stored with {@link InvalidArgumentException}. */
     static void check(String field, String text, int maxCharacters) {
         // Half of a surrogate pair cannot be stored.
         if (text.length() > maxCharacters || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {

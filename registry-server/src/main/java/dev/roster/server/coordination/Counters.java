@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Counters of 64 bits that all programs share. May be used by any thread; changes wait for the store. */
+/** Shared 64-bit counters. Thread-safe; writes block on the store. */
 public final class Counters {
 
-    /** Most counters of a namespace. Racing requests may exceed it. */
+    /** Maximum counters per namespace. Racing requests may exceed it. */
     public static final int MAX_COUNTERS = 10_000;
 
     private static final int VERSION = 1;
@@ -40,12 +40,11 @@ public final class Counters {
     private final Store store;
     private final KeyedLock turns = new KeyedLock();
 
-    /** Makes it. */
     public Counters(Store store) {
         this.store = store;
     }
 
-    /** Returns a counter as this member's replica shows it. */
+    /** Returns a counter from the local replica. */
     public Counted get(Caller caller, CounterKey counter) {
         caller.require(Role.READER, counter.place());
         return read(counter, store.view().find(CoordinationKeys.of(counter)));
@@ -86,16 +85,16 @@ public final class Counters {
         });
     }
 
-    /** Sets a counter, whatever it says. */
+    /** Sets a counter unconditionally. */
     public Counted set(Caller caller, CounterKey counter, long value) {
         caller.require(Role.APPLICATION, counter.place());
         return change(counter, _ -> value);
     }
 
     /**
-     * Sets a counter if it says what is expected.
+     * Sets a counter if it has the expected value.
      *
-     * @throws CounterMismatchException if it says something else
+     * @throws CounterMismatchException if it has another value
      */
     public Counted compareAndSet(Caller caller, CounterKey counter, long expected, long value) {
         caller.require(Role.APPLICATION, counter.place());
@@ -125,7 +124,7 @@ public final class Counters {
     private Counted changeInTurn(CounterKey counter, LongUnaryOperator change) {
         Key key = CoordinationKeys.of(counter);
         return OptimisticChange.byThePresent(store, view -> {
-            // What is refused by a value has to be refused by the present one.
+            // Needs a linearizable view: a mismatch or overflow must be judged on the current value.
             Optional<KeyValue> stored = view.find(key);
             long value = change.applyAsLong(read(counter, stored).value());
             checkRoom(counter.namespace(), view, stored.isPresent());
@@ -157,18 +156,18 @@ public final class Counters {
     }
 
     /**
-     * What a counter says.
+     * The value of a counter.
      *
      * @param key which one
-     * @param value its value, 0 if nobody has changed it
-     * @param revision store revision that wrote it, 0 if nobody has
+     * @param value its value, 0 if it does not exist
+     * @param revision the store revision that wrote it, 0 if it does not exist
      */
     public record Counted(CounterKey key, long value, long revision) {}
 
-    /** Names a counter. It need not be there before. */
+    /** Identifies a counter, which need not exist yet. */
     public record CounterKey(NamespaceName namespace, ObjectName name) {
 
-        /** Returns where it is, for the decision who may do something to it. */
+        /** Returns its scope for access checks. */
         public AccessScope place() {
             return AccessScope.of(AccessScope.Kind.KEYS, namespace, name.value());
         }

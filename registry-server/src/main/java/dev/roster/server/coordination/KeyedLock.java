@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lets requests of this member that change the same thing do so one after the other: each would have to try again for every other one.
- * Different things share a turn now and then. Those of other members are told apart by what a transaction compares.
+ * A striped lock that serializes this member's changes to one object, which would otherwise force each other to retry.
+ * Different objects may share a stripe. Conflicts with other members are detected by transaction compares.
  */
 final class KeyedLock {
     private static final int STRIPES = 64;
@@ -20,9 +20,9 @@ final class KeyedLock {
             .toArray(ReentrantLock[]::new);
 
     /**
-     * Does something when it is its turn.
+     * Runs a step while holding the key's lock.
      *
-     * @throws TooManyWaitingException if that is not so within five seconds, or the thread is interrupted
+     * @throws TooManyWaitingException if the lock is not acquired within five seconds, or the thread is interrupted
      */
     <T> T take(Object key, Supplier<T> step) {
         ReentrantLock stripe = stripes[Math.floorMod(key.hashCode(), STRIPES)];

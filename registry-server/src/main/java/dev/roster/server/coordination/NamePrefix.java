@@ -3,14 +3,14 @@ package dev.roster.server.coordination;
 import dev.roster.server.argument.InvalidArgumentException;
 import java.util.regex.Pattern;
 
-/** What names must begin with in a list. */
+/** Validates the name prefix of a listing. */
 final class NamePrefix {
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9.:_-]{0,128}");
 
     private NamePrefix() {}
 
     /**
-     * Returns a prefix that names may have.
+     * Returns the prefix if it is valid.
      *
      * @throws InvalidArgumentException if none can begin with it
      */

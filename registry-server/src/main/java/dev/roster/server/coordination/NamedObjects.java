@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NamedObjects(NamespaceName namespace, KeyRange all, Function<ObjectName, KeyRange> keys) {
 
-    /** Lists those that the caller may read; whether more follow tells nothing of the others. */
+    /** Lists those that the caller may read. The cursor reveals nothing about hidden ones. */
     <T> Slice<T> list(Store store, Caller caller, int limit, Slice.@Nullable Position from,
             BiFunction<ReadView, ObjectName, T> read) {
         caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.KEYS);

@@ -14,9 +14,9 @@ import java.time.Instant;
  * @param namespace namespace of the session, and of all that is held by it
  * @param id its id
  * @param ttl how long it lives without being kept alive
- * @param name what people are shown, possibly empty
+ * @param name a display name, possibly empty
  * @param owner name of the user who opened it
- * @param openedAt by the clock of the member that took the request; nothing is decided by it
+ * @param openedAt by the clock of the member that handled the request; informational only
  * @param revision store revision that made it
  */
 public record OpenSession(NamespaceName namespace, SessionId id, Duration ttl, String name, String owner,

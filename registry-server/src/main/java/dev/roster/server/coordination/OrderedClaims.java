@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The claims of one name at one revision.
  *
- * <p>They are in the order of the revisions that created them. Those at the head that fit into the limit hold; the first that does
- * not fit, and all behind it, wait, so that one who wants many permits is not overtaken for ever. Claims only leave in front of
- * others, so a claim that holds does so until it ends.
+ * <p>They are ordered by creation revision. Those at the head that fit the limit are granted; the first that does not
+ * fit and all after it wait, so a claim for many permits cannot starve. No claim is ever inserted ahead of another, so
+ * a granted claim stays granted until it ends.
  *
  * @param target what is claimed
  * @param revision the store revision that this shows
- * @param limit how many permits there are in all; null says that it is a semaphore that nobody has made yet
+ * @param limit the total of permits; null for a semaphore that is not defined yet
  * @param claims in their order
  */
 public record OrderedClaims(ClaimTarget target, long revision, @Nullable Integer limit, List<StoredClaim> claims) {
@@ -53,7 +53,7 @@ public record OrderedClaims(ClaimTarget target, long revision, @Nullable Integer
         return new ValueWriter(DEFINITION_VERSION).number(limit).toValue();
     }
 
-    /** Returns how many claims hold: those at the head. */
+    /** Returns how many claims at the head are granted. */
     public int holding() {
         int most = limit == null ? 0 : limit;
         int taken = 0;
@@ -71,12 +71,11 @@ public record OrderedClaims(ClaimTarget target, long revision, @Nullable Integer
         return claims.stream().limit(holding()).mapToInt(StoredClaim::permits).sum();
     }
 
-    /** Returns a claim, if it stands. */
     public Optional<StoredClaim> find(ClaimId id) {
         return claims.stream().filter(claim -> claim.id().equals(id)).findFirst();
     }
 
-    /** Returns the place of a claim among all, from 0; -1 if it does not stand. */
+    /** Returns a claim's index, -1 if it does not exist. */
     int indexOf(ClaimId id) {
         for (int i = 0; i < claims.size(); i++) {
             if (claims.get(i).id().equals(id)) {
@@ -86,13 +85,13 @@ public record OrderedClaims(ClaimTarget target, long revision, @Nullable Integer
         return -1;
     }
 
-    /** Tells whether a claim holds. */
+    /** Returns whether a claim is granted. */
     public boolean isHeld(ClaimId id) {
         int index = indexOf(id);
         return index >= 0 && index < holding();
     }
 
-    /** Tells whether a claim that comes last would hold at once. */
+    /** Returns whether a new claim would be granted immediately. */
     boolean fits(int permits, int most) {
         return holding() == claims.size() && taken() + permits <= most;
     }

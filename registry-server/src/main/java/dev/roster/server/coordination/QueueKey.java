@@ -4,10 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 
-/** Names a queue. It need not be there before. */
+/** Identifies a queue, which need not exist yet. */
 public record QueueKey(NamespaceName namespace, ObjectName name) {
 
-    /** Returns where it is, for the decision who may do something to it. */
+    /** Returns its scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(Kind.KEYS, namespace, name.value());
     }

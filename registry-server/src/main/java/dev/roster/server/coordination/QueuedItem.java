@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param id its number, greater than those of all items before it
  * @param value the item
  * @param offeredBy name of the user who offered it
- * @param offeredAt by the clock of the member that took it; nothing is decided by it
- * @param session the session that has taken it, null if nobody has
+ * @param offeredAt by the clock of the member that handled the request; informational only
+ * @param session the session that has taken it, null if none has
  * @param revision store revision that made it
  */
 public record QueuedItem(QueueKey queue, long id, String value, String offeredBy, Instant offeredAt,

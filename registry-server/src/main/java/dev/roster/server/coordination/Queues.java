@@ -36,25 +36,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues: items leave in the order in which they came. May be used by any thread; waits for the store.
+ * FIFO queues. Thread-safe; blocks on the store.
  *
- * <h2>How often an item is delivered</h2>
- * Who takes by a session gets the item until it acknowledges it: when the session ends before, the item is at its place again for the
- * next one. So it is delivered at least once, and none is lost that was acknowledged to who offered it. Who takes without a session gets
- * it at most once: it leaves the queue as it is taken, whether or not the answer arrives.
+ * <h2>Delivery guarantees</h2>
+ * An item taken with a session is reserved until it is acknowledged; if the session ends first, the item returns to its
+ * place in the queue. That is at-least-once delivery: no item whose offer was acknowledged is lost. Taking without a
+ * session is at-most-once: the item is removed when taken, whether or not the response arrives.
  */
 public final class Queues {
 
-    /** Most items of a queue. */
     public static final int MAX_CAPACITY = 10_000;
 
-    /** Items that a queue may hold when nobody says. */
     public static final int DEFAULT_CAPACITY = 1000;
 
-    /** Longest item: who has more to say keeps it elsewhere and queues a reference. */
+    /** Maximum item length. Store larger payloads elsewhere and queue a reference. */
     public static final int MAX_ITEM_CHARACTERS = 65_536;
 
-    /** Items that are looked at together to find one that nobody has taken. */
+    /** Items read per page while searching for one that is not taken. */
     private static final int PAGE = 64;
 
     private final Store store;
@@ -63,11 +61,6 @@ public final class Queues {
     private final InstantSource clock;
     private final KeyedLock turns = new KeyedLock();
 
-    /**
-     * Makes it.
-     *
-     * @param clock tells when items were offered; nothing is decided by it
-     */
     public Queues(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock) {
         this.store = store;
         this.sessions = sessions;
@@ -79,8 +72,8 @@ public final class Queues {
      * Puts an item at the end of a queue.
      *
      * @param value at most {@value #MAX_ITEM_CHARACTERS} characters
-     * @param capacity how many items the queue may hold if it is not there yet, 1 to {@value #MAX_CAPACITY}; null for the default
-     * @throws QueueFullException if it holds as many as it may
+     * @param capacity the capacity if the queue has to be created, 1 to {@value #MAX_CAPACITY}; null for the default
+     * @throws QueueFullException if the queue is at its capacity
      */
     public QueuedItem offer(Caller caller, QueueKey queue, String value, @Nullable Integer capacity) {
         caller.require(Role.APPLICATION, queue.place());
@@ -118,9 +111,9 @@ public final class Queues {
     }
 
     /**
-     * Takes the first item that nobody has taken, and waits for one.
+     * Takes the first available item, waiting for one if there is none.
      *
-     * @param session by which to take it until it is acknowledged, null to remove it at once
+     * @param session reserves the item until it is acknowledged; null to remove it at once
      * @param wait how long to wait, {@link ClaimWaiters#MAX_WAIT} at most
      * @return empty if there was none
      * @throws SessionNotFoundException if the session has ended, or is of another user
@@ -130,15 +123,15 @@ public final class Queues {
         if (session != null) {
             sessions.own(caller, queue.namespace(), session);
         }
-        // What was acknowledged to who offered it has to be found, whatever this member has reached.
+        // Catch up first, so that every acknowledged offer is visible even on a lagging member.
         Outcome.await(store.linearizableView());
         return room.await(caller, Role.APPLICATION, queue.place(), new FirstItem(queue, session), wait).item();
     }
 
-    /** What was found: an item that is taken now, or none at a revision. */
+    /** The item that was taken, or the revision at which there was none. */
     private record Found(Optional<QueuedItem> item, long revision) {}
 
-    /** The first item that can be taken. */
+    /** Waits for an item; each evaluation tries to take one. */
     private final class FirstItem implements ClaimWaiters.Awaited<Found> {
         private final QueueKey queue;
         private final @Nullable SessionId session;
@@ -219,7 +212,8 @@ public final class Queues {
      *
      * @param session the session that has taken it
      * @return the store revision of the removal
-     * @throws ItemNotTakenException if that session does not have it (any more): it may have been delivered to another one
+     * @throws ItemNotTakenException if that session does not have it (any more): it may have been delivered to another
+     *     one
      */
     public long acknowledge(Caller caller, QueueKey queue, long id, SessionId session) {
         caller.require(Role.APPLICATION, queue.place());
@@ -227,9 +221,9 @@ public final class Queues {
     }
 
     /**
-     * Gives an item back that was taken, to its place.
+     * Returns a taken item to its place in the queue.
      *
-     * @return the store revision of that
+     * @return the store revision of the change
      * @throws ItemNotTakenException if that session does not have it (any more)
      */
     public long giveBack(Caller caller, QueueKey queue, long id, SessionId session) {
@@ -253,7 +247,7 @@ public final class Queues {
         return result.revision().value();
     }
 
-    /** Tells how full a queue is, as this member's replica shows it. One that nobody has made is empty. */
+    /** Returns a queue's size and capacity from the local replica. A queue that does not exist is empty. */
     public QueueLoad get(Caller caller, QueueKey queue) {
         caller.require(Role.READER, queue.place());
         return load(store.view(), queue);
@@ -293,7 +287,7 @@ public final class Queues {
     }
 
     /**
-     * A queue as a whole.
+     * The size and capacity of a queue.
      *
      * @param queue which one
      * @param size how many items it holds, those that are taken and not acknowledged included
@@ -306,7 +300,7 @@ public final class Queues {
             @Nullable Instant oldestOfferedAt) {}
 
     /**
-     * What holds of a queue as a whole.
+     * The stored state of a queue, without its items.
      *
      * @param capacity how many items it may hold
      * @param last number of the last item that was offered, 0 before the first

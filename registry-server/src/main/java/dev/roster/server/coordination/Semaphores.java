@@ -22,22 +22,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How many permits semaphores have. A semaphore is there from when somebody says so, here or with a claim, until it is removed. May
- * be used by any thread; waits for the store.
+ * Defines and removes semaphores. A semaphore exists from when its limit is set, here or with a claim, until it is
+ * removed. Thread-safe; blocks on the store.
  */
 public final class Semaphores {
     private final Store store;
 
-    /** Makes it. */
     public Semaphores(Store store) {
         this.store = store;
     }
 
     /**
-     * Makes a semaphore, or changes how many permits it has. Who waits is granted what there is more.
+     * Creates a semaphore or changes its limit. Additional permits are granted to waiters.
      *
      * @param limit 1 to {@value ClaimTerms#MAX_PERMITS}
-     * @throws StillInUseException if more are held, or somebody waits for more
+     * @throws StillInUseException if more permits are held, or a waiting claim asks for more
      */
     public OrderedClaims define(Caller caller, ClaimTarget target, int limit) {
         caller.require(Role.EDITOR, target.place());
@@ -72,7 +71,7 @@ public final class Semaphores {
         });
     }
 
-    /** Changes the definition if nobody has claimed or redefined since it was looked at; who has left since does no harm. */
+    /** Changes the definition unless it was changed or a claim was added since the read; releases do not matter. */
     private long change(ClaimTarget target, Function<OrderedClaims, Operation> change) {
         Key definition = CoordinationKeys.definition(target);
         return OptimisticChange.byThePresent(store, view -> {

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Names a session. It is no secret: a session is used by the user who opened it alone.
+ * Identifies a session. Not a secret: only the user who opened a session can use it.
  *
  * @param value 16 hexadecimal digits in lower case, not all of them 0: the number of its lease
  */
@@ -14,7 +14,7 @@ public record SessionId(String value) {
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{16}");
     private static final String NONE = "0".repeat(16);
 
-    /** Refuses any other form with {@link InvalidArgumentException}, field {@code session}. */
+    /** Rejects an invalid id with {@link InvalidArgumentException}, field {@code session}. */
     public SessionId {
         if (!FORM.matcher(value).matches() || value.equals(NONE)) {
             throw new InvalidArgumentException("session", value, "the id of a session, 16 hexadecimal digits");

@@ -36,23 +36,23 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens, keeps and ends sessions. A session is used by the user who opened it; an editor may end those of others. May be used by
- * any thread; waits for the store.
+ * Opens, renews and ends sessions. Only the user who opened a session can use it; editors may end those of others.
+ * Thread-safe; blocks on the store.
  *
- * <p>A session whose opening was not acknowledged, because the answer was lost, is known to nobody and ends with its time to live.
+ * <p>If the response to opening a session is lost, the session is orphaned and expires with its TTL.
  */
 public final class Sessions {
 
-    /** Most sessions of a namespace. Racing requests may exceed it. */
+    /** Maximum sessions per namespace. Racing requests may exceed it. */
     public static final int MAX_SESSIONS = 10_000;
 
-    /** Shortest time to live: a client sends three signs of life in it, over a network that may lose one. */
+    /** Minimum TTL: a client sends three keep-alives per TTL, over a network that may lose one. */
     public static final Duration MIN_TTL = Duration.ofSeconds(1);
 
-    /** Longest time to live: so long may a lock be held by nobody. */
+    /** Maximum TTL, which bounds how long a dead client can hold a lock. */
     public static final Duration MAX_TTL = Duration.ofHours(1);
 
-    /** Most sessions whose signs of life are asked for at once: each is a question to the leader. */
+    /** Maximum sessions per keep-alive status query; each costs a request to the leader. */
     private static final int MAX_SIGNS = 100;
 
     private final Store store;
@@ -60,10 +60,10 @@ public final class Sessions {
     private final RandomGenerator random;
 
     /**
-     * Makes it.
+     * Creates the service.
      *
-     * @param clock tells when a session was opened; nothing is decided by it
-     * @param random draws ids; must not repeat itself between members or after a restart
+     * @param clock timestamps new sessions
+     * @param random generates ids; must not repeat across members or restarts
      */
     public Sessions(Store store, InstantSource clock, RandomGenerator random) {
         this.store = store;
@@ -75,7 +75,7 @@ public final class Sessions {
      * Opens a session.
      *
      * @param ttl {@link #MIN_TTL} to {@link #MAX_TTL}
-     * @param name what people are shown, at most 128 characters, possibly empty
+     * @param name a display name, at most 128 characters, possibly empty
      * @throws TooManySessionsException if the namespace has {@value #MAX_SESSIONS}
      */
     public OpenSession open(Caller caller, NamespaceName namespace, Duration ttl, String name) {
@@ -101,7 +101,7 @@ public final class Sessions {
     }
 
     /**
-     * Gives a session its full time to live again. When this returns, no leader to come counts from before this call.
+     * Renews a session's TTL. Once this returns, no future leader counts the TTL from before this call.
      *
      * @throws SessionNotFoundException if it has ended, or is of another user
      */
@@ -118,7 +118,8 @@ public final class Sessions {
      *
      * @return the session that was ended; its revision is that of its end
      * @throws SessionNotFoundException if it has ended
-     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is no editor
+     * @throws dev.roster.server.security.AccessException.ForbiddenException if it is of another user, and the caller is
+     *     no editor
      */
     public OpenSession end(Caller caller, NamespaceName namespace, SessionId id) {
         caller.requireSomewhere(Role.APPLICATION, namespace, Kind.KEYS);
@@ -136,7 +137,8 @@ public final class Sessions {
      *
      * @param limit most sessions wanted, 1 or more
      * @param from where the page begins, null for the first page
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is no longer kept
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if the revision of the pages before is
+     *     no longer kept
      */
     public SessionPage list(Caller caller, NamespaceName namespace, int limit, SessionPage.@Nullable Position from) {
         caller.require(Role.READER, AccessScope.every(Kind.KEYS, namespace));
@@ -148,9 +150,11 @@ public final class Sessions {
     }
 
     /**
-     * Asks the leader for how long sessions were not kept alive. It has their deadlines anyway, so a keep-alive costs no more for this.
+     * Asks the leader for the time since each session's last keep-alive. It is derived from the lease deadlines, so
+     * keep-alives cost nothing extra.
      *
-     * @return in the order asked for; without those that have ended, and those of others unless the caller may list sessions
+     * @return in the order asked for; without those that have ended, and those of others unless the caller may list
+     *     sessions
      */
     public Map<OpenSession, Duration> silences(Caller caller, NamespaceName namespace, List<SessionId> ids) {
         caller.requireSomewhere(Role.READER, namespace, Kind.KEYS);
@@ -170,14 +174,14 @@ public final class Sessions {
         return silences;
     }
 
-    /** Returns a session, from this member's replica if that has it, and otherwise asking the others. */
+    /** Returns a session from the local replica, falling back to a linearizable read. */
     OpenSession get(NamespaceName namespace, SessionId id) {
         return find(store.view(), namespace, id)
                 .or(() -> find(Outcome.await(store.linearizableView()), namespace, id))
                 .orElseThrow(() -> new SessionNotFoundException(id));
     }
 
-    /** Returns a session of a caller. That it is of another user is not told apart from that it has ended. */
+    /** Returns a session of the caller. Another user's session is indistinguishable from an ended one. */
     OpenSession own(Caller caller, NamespaceName namespace, SessionId id) {
         OpenSession session = get(namespace, id);
         if (!session.owner().equals(caller.name())) {
@@ -197,7 +201,7 @@ public final class Sessions {
     }
 
     /**
-     * Some of the sessions of a namespace at one revision.
+     * A page of a namespace's sessions at one revision.
      *
      * @param revision the store revision that this shows
      * @param sessions ordered by id
@@ -209,7 +213,7 @@ public final class Sessions {
         }
 
         /**
-         * Where a page begins that is not the first.
+         * The cursor for a following page.
          *
          * @param revision the revision of the pages before
          * @param after the last session of the page before

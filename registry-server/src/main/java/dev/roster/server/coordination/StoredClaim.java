@@ -7,7 +7,7 @@ import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
 
 /**
- * A claim that stands: it holds, or waits.
+ * An existing claim, granted or waiting.
  *
  * @param id its name
  * @param session the session that it ends with
@@ -15,7 +15,7 @@ import java.time.Instant;
  * @param owner name of the user
  * @param permits how many permits it is for
  * @param value what others are shown, possibly empty
- * @param since by the clock of the member that took it; nothing is decided by it
+ * @param since by the clock of the member that handled the request; informational only
  * @param created store revision that made it: its place in the queue, and its fencing token
  * @param modified store revision that wrote its value
  */
@@ -29,7 +29,7 @@ public record StoredClaim(ClaimId id, SessionId session, String sessionName, Str
                 .instant(since).toValue();
     }
 
-    /** Returns the value of the key of this claim when others are to be shown something else. */
+    /** Encodes this claim with another published value. */
     Value writeWith(String other) {
         return new ValueWriter(VERSION).text(sessionName).text(owner).number(permits).text(other).instant(since)
                 .toValue();
