@@ -3,11 +3,11 @@ package dev.roster.server.cluster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what this member knows of the cluster. May be used by any thread; never waits. */
+/** This member's view of the cluster. Thread-safe; never blocks. */
 @FunctionalInterface
 public interface ClusterView {
 
-    /** Returns the state as of now, all parts of it read at about the same time. */
+    /** Returns the current state; its parts are read at about the same time. */
     ClusterState state();
 
     /**
@@ -20,7 +20,8 @@ public interface ClusterView {
      * @param revision store revision that this member has applied
      * @param members all members, this one included, ordered by id
      * @param dataVersion newest data version that all members have agreed to write
-     * @param caughtUp whether this member has, since it started, applied everything that was committed when it met the leader
+     * @param caughtUp whether this member has, since it started, applied everything that was committed when it met the
+     *     leader
      */
     record ClusterState(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
             List<ClusterMember> members, int dataVersion, boolean caughtUp) {
@@ -28,18 +29,18 @@ public interface ClusterView {
             members = List.copyOf(members);
         }
 
-        /** Tells whether this member leads. */
+        /** Returns whether this member leads. */
         public boolean isLedByMember() {
             return member.equals(leader);
         }
 
-        /** Tells whether this member can serve: it knows a leader, has caught up, and is not stalled. */
+        /** Returns whether this member can serve: it knows a leader, has caught up, and is not stalled. */
         public boolean isReady() {
             return leader != null && caughtUp
                     && members.stream().noneMatch(one -> one.stalled() && one.id().equals(member));
         }
 
-        /** Tells whether there would still be a majority if one more member were gone, as far as this member hears of the others. */
+        /** Returns whether a quorum would survive the loss of one more voter, as seen from this member. */
         public boolean canSpareAMember() {
             long voters = members.stream().filter(ClusterMember::voter).count();
             long there = members.stream().filter(ClusterMember::voter).filter(one -> one.reachable() && !one.stalled())
@@ -52,18 +53,19 @@ public interface ClusterView {
      * A member of the cluster.
      *
      * @param id its id
-     * @param address host and port under which the other members reach it, {@code host:port}; null for one that was added and
-     *     never heard from
+     * @param address host and port under which the other members reach it, {@code host:port}; null for one that was
+     *     added and never heard from
      * @param voter whether it has a vote; a learner has none
      * @param reachable whether this member hears from it; true for itself
-     * @param version version of its program, null if it does not say
-     * @param dataVersion newest data version that it knows, null if it does not say: it is away, or of the first version
+     * @param version its server version, null if not reported
+     * @param dataVersion the newest data version that it supports, null if not reported: it is unreachable or runs the
+     *     first release
      * @param stalled whether it has stayed behind the leader for 10 s without progress
      */
     record ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
             @Nullable String version, @Nullable Integer dataVersion, boolean stalled) {
 
-        /** Makes a member that is not stalled. */
+        /** Creates a member that is not stalled. */
         public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
                 @Nullable String version, @Nullable Integer dataVersion) {
             this(id, address, voter, reachable, version, dataVersion, false);

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells, without asking anybody, whether the end of leases was held back a moment ago. {@link #refresh} asks, and is to be
- * called every second or two; the rest may be used by any thread.
+ * Caches whether self-preservation is suspending lease expiry. Call {@link #refresh} every second or two; the other
+ * methods are thread-safe and never block.
  */
 public final class ExpiryNotice {
     private static final Logger log = LoggerFactory.getLogger(ExpiryNotice.class);
@@ -14,12 +14,11 @@ public final class ExpiryNotice {
     private final LeaseExpiry expiry;
     private volatile boolean heldBack;
 
-    /** Makes it. */
     public ExpiryNotice(LeaseExpiry expiry) {
         this.expiry = expiry;
     }
 
-    /** Asks the leader; without one, what it said last stays. */
+    /** Queries the leader; without a leader, keeps the last value. */
     public void refresh() {
         try {
             heldBack = expiry.state().heldBack();
@@ -28,7 +27,7 @@ public final class ExpiryNotice {
         }
     }
 
-    /** Returns what the leader said last. */
+    /** Returns the value that the leader last reported. */
     public boolean isHeldBack() {
         return heldBack;
     }

@@ -3,32 +3,32 @@ package dev.roster.server.cluster;
 import java.time.Duration;
 
 /**
- * How leases end for which nobody speaks any more. When very many of them are overdue at once their end is held back, for it
- * is more likely that the way to them is cut than that they are gone. Asks the leader; may be used by any thread.
+ * The leader's self-preservation: when very many leases are overdue at once, their expiry is suspended, because a
+ * network partition is more likely than a mass failure. Calls the leader; thread-safe.
  */
 public interface LeaseExpiry {
 
     /**
-     * Returns how the leader judges leases.
+     * Returns the leader's lease expiry state.
      *
      * @throws dev.roster.server.store.StoreException.StoreUnavailableException if there is no leader
      */
     LeaseExpiryState state();
 
     /**
-     * Ends the leases that are held back. Nothing happens when none are.
+     * Expires the leases that self-preservation is holding. Does nothing if there are none.
      *
-     * @return how the leader judges leases then
+     * @return the state afterwards
      * @throws dev.roster.server.store.StoreException.StoreUnavailableException if there is no leader
      */
     LeaseExpiryState release();
 
     /**
-     * How the leader judges leases at one moment.
+     * The leader's lease expiry state at one moment.
      *
-     * @param leases leases that there are
-     * @param overdue those of them that nobody has kept alive in time
-     * @param heldBack whether the end of these is held back
+     * @param leases the number of leases
+     * @param overdue how many were not kept alive in time
+     * @param heldBack whether self-preservation is suspending their expiry
      * @param heldFor for how long already; zero if it is not
      */
     record LeaseExpiryState(int leases, int overdue, boolean heldBack, Duration heldFor) {}

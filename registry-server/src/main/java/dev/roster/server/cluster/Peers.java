@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * Lets members ask one another for what each of them knows in memory alone. Questions and answers are some kilobytes at most.
- * May be used by any thread.
+ * Request-response messaging between members, for state that each keeps only in memory. Messages are a few kilobytes at
+ * most. Thread-safe.
  */
 public interface Peers {
 
@@ -17,18 +17,19 @@ public interface Peers {
     Set<String> others();
 
     /**
-     * Begins to answer questions of the others.
+     * Registers the handler for requests from other members.
      *
-     * @param subject what the questions are about
-     * @param answer called with each question, on a thread that may wait; when it throws, the other has no answer
+     * @param subject the request type
+     * @param answer called with each request, on a thread that may block; if it throws, the sender gets no response
      */
     void answer(String subject, UnaryOperator<byte[]> answer);
 
     /**
-     * Asks another member.
+     * Sends a request to another member.
      *
-     * @return completed within two seconds; fails with {@link dev.roster.server.store.StoreException.StoreUnavailableException} when there is
-     *     no answer, as from a member that is away or does not know the subject yet
+     * @return completed within two seconds; fails with
+     *     {@link dev.roster.server.store.StoreException.StoreUnavailableException} if there is no response, as from a
+     *     member that is unreachable or does not know the subject yet
      */
     CompletableFuture<byte[]> ask(String member, String subject, byte[] question);
 }

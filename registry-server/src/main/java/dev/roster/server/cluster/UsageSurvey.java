@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Asks all members at once how near they are to their limits. May be used by any thread. */
+/** Collects the resource usage and limits of all members in parallel. Thread-safe. */
 public final class UsageSurvey {
 
     private static final String SUBJECT = "cluster/usage";
@@ -23,19 +23,19 @@ public final class UsageSurvey {
         this.own = own;
     }
 
-    /** Begins to answer the others. */
+    /** Starts serving the other members' requests. */
     public void open() {
         peers.answer(SUBJECT, _ -> own.get().encode());
     }
 
-    /** Returns what this member says. */
+    /** Returns this member's usage. */
     public Usage own() {
         return own.get();
     }
 
     /**
-     * Returns what the members say, ordered by id, within two seconds. Those that are known to be away are not waited for; they
-     * are left out, like those that do not know the question.
+     * Returns the members' usage, ordered by id, within two seconds. Members known to be unreachable are not waited
+     * for; they are omitted, as are those that do not support the request.
      */
     public Map<String, Usage> ask(ClusterView.ClusterState cluster) {
         Map<String, CompletableFuture<Optional<Usage>>> asked = new TreeMap<>();
@@ -50,18 +50,18 @@ public final class UsageSurvey {
         return answers;
     }
 
-    /** How much of something is used, and how much may be. */
+    /** The usage and limit of one resource. */
     public record Level(long used, long limit) {}
 
     /**
-     * What one member uses.
+     * The resource usage of one member.
      *
      * @param revision the last one that it has applied
      * @param heap bytes of the heap
      * @param state bytes of keys, values and leases
      * @param streams open streams of changes
-     * @param diskFreeBytes room on the disk of its log
-     * @param diskFull whether it refuses new data for lack of that room
+     * @param diskFreeBytes free space on the disk of its log
+     * @param diskFull whether it rejects new data for lack of disk space
      */
     public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull) {
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members with which this one starts: those that the properties list, or those that are found in DNS or at a discovery
- * URL. The latter are noted in the data directory, and are the same ever after: a record that is missing because its member is down must keep
- * nobody from starting, and must never make a smaller cluster of the rest.
+ * The members that this one starts with: listed in the properties, or found in DNS or at a discovery URL. Found members
+ * are saved in the data directory and reused from then on, because a record that is missing while its member is down
+ * must neither block startup nor let the rest form a smaller cluster.
  *
  * @param self this member
  * @param all all of them, this one included
@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 public record ClusterMembers(MemberAddress self, List<MemberAddress> all) {
     private static final Logger log = LoggerFactory.getLogger(ClusterMembers.class);
 
-    /** Where they were looked up, and then each in a line of its own. */
+    /** Holds the source on the first line, then one member per line. */
     static final String FILE = "members-found";
 
-    /** Returns them, if need be after they have been found. */
+    /** Returns the members, running discovery first if needed. */
     public static ClusterMembers of(RosterProperties.Cluster cluster, Path data, UrlDiscovery urls) {
         return of(cluster, data, source -> switch (source) {
             case MemberSource.Dns dns -> new MemberDiscovery(new DnsSrvLookup(null), System::nanoTime, Thread::sleep)

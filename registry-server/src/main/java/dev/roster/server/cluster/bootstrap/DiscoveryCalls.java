@@ -29,14 +29,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class DiscoveryCalls implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Thousands of members' keys. */
+    /** Enough for thousands of members' keys. */
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
     private final URI url;
     private final @Nullable String authorization;
     private final HttpClient client;
 
-    /** An answer that is not about credentials or overload. Its body is a missing node unless it is JSON. */
+    /** A response other than an auth or retryable error. Its body is a missing node unless it is JSON. */
     record Answer(int status, JsonNode body) {}
 
     DiscoveryCalls(URI url, DiscoveryProperties settings, Function<String, SSLContext> bundles) {
@@ -101,7 +101,7 @@ final class DiscoveryCalls implements AutoCloseable {
     }
 
     private HttpResponse<String> exchange(HttpRequest request) throws IOException, InterruptedException {
-        // The timeout of a request would end with the head of its answer.
+        // HttpRequest's own timeout covers only the response headers, not the body.
         Future<HttpResponse<String>> response = client.sendAsync(request,
                 BodyHandlers.limiting(BodyHandlers.ofString(), MAX_ANSWER_BYTES));
         try {
@@ -124,7 +124,7 @@ final class DiscoveryCalls implements AutoCloseable {
         }
     }
 
-    /** Returns the refusal for an answer that a server of keys does not give. */
+    /** Returns the startup error for a response that no supported key-value server gives. */
     StartRefusedException unexpected(Answer answer) {
         return new StartRefusedException(
                 "The discovery URL " + url + " is no directory of keys in Roster or etcd v2: it answers "

@@ -13,8 +13,8 @@ import javax.naming.directory.InitialDirContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks by the DNS client of the JDK (module {@code jdk.naming.dns}), which keeps no answers, so that a later look-up sees later
- * records. Names are full ones: it knows of no search domains.
+ * Uses the JDK's DNS client (module {@code jdk.naming.dns}), which does not cache, so later lookups see new records.
+ * Names must be fully qualified: it has no search domains.
  */
 final class DnsSrvLookup implements SrvLookup {
 
@@ -27,16 +27,16 @@ final class DnsSrvLookup implements SrvLookup {
     private final @Nullable String servers;
 
     /**
-     * Makes it.
+     * Creates the lookup.
      *
-     * @param servers {@code dns://host:port} of the servers, parted by spaces; null means those of the machine
+     * @param servers space-separated {@code dns://host:port} of the servers; null for the system's resolvers
      */
     DnsSrvLookup(@Nullable String servers) {
         this.servers = servers;
     }
 
     @Override
-    @SuppressWarnings("BanJNDI") // a name without a colon is no URL of another directory, and only text is asked for
+    @SuppressWarnings("BanJNDI") // a name without a colon cannot be a JNDI URL, and only text attributes are read
     public List<Srv> find(String name) throws IOException {
         try {
             InitialDirContext dns = new InitialDirContext(environment());
@@ -49,7 +49,7 @@ final class DnsSrvLookup implements SrvLookup {
         } catch (NameNotFoundException e) {
             return List.of();
         } catch (NamingException | RuntimeException e) {
-            // The JDK's client throws what it likes at answers that it can't read.
+            // The JDK's client throws arbitrary exceptions for malformed responses.
             throw new IOException("DNS has not answered: " + e.getMessage(), e);
         }
     }

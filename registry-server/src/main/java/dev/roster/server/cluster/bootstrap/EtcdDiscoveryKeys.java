@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Keys by version 2 of etcd's API. */
+/** Discovery keys through etcd's v2 API. */
 record EtcdDiscoveryKeys(URI directory, DiscoveryCalls calls) implements DiscoveryKeys {
     private static final int KEY_NOT_FOUND = 100;
     private static final int KEY_EXISTS = 105;
@@ -38,7 +38,7 @@ record EtcdDiscoveryKeys(URI directory, DiscoveryCalls calls) implements Discove
                 .toList();
     }
 
-    /** Returns the node of the answer; empty for the one error that is to be expected. */
+    /** Returns the response's node; empty for the one expected error code. */
     private Optional<JsonNode> node(HttpRequest.Builder request, int expectedError)
             throws IOException, InterruptedException {
         Answer answer = calls.send(request);

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the members of a cluster in DNS. Each SRV record is a member: its target and port are where the others reach it, the
- * first label of the target is its name. While a cluster is being set up the records may come one by one; so it waits until
- * this member and as many as are expected are among them, and two look-ups in a row have found the same.
+ * Finds a cluster's members in DNS. Each SRV record is a member: target and port are its peer address, and the target's
+ * first label is its name. During setup the records may appear one by one, so this waits until they include this
+ * member, match the expected count, and are the same in two consecutive lookups.
  */
 final class MemberDiscovery {
     private static final Logger log = LoggerFactory.getLogger(MemberDiscovery.class);
@@ -25,17 +25,17 @@ final class MemberDiscovery {
     /** Between look-ups. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** After which the start is refused; whoever supervises the process will try again. */
+    /** Startup fails after this time; the process supervisor will retry. */
     static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** More members than anybody runs: a list that is longer belongs to something else. */
+    /** A sanity limit: a longer list is not that of a cluster. */
     static final int MAX_MEMBERS = 99;
 
     private final SrvLookup dns;
     private final LongSupplier nanoTime;
     private final Pause pause;
 
-    /** Records that are no cluster, or not yet. */
+    /** The records do not describe a complete cluster, at least not yet. */
     private static final class NotThere extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package dev.roster.server.cluster.bootstrap;
 
 import java.time.Duration;
 
-/** Lets time pass. */
+/** An injectable sleep. */
 @FunctionalInterface
 public interface Pause {
     void sleep(Duration duration) throws InterruptedException;

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys by Roster's own API, for which the other cluster has to switch nothing on.
+ * Discovery keys through Roster's own API, which the other cluster serves without extra settings.
  *
  * @param keys the URL of the keys of a namespace
  * @param prefix of the directory, with its slash
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record RosterDiscoveryKeys(String keys, String prefix, DiscoveryCalls calls) implements DiscoveryKeys {
     private static final Pattern DIRECTORY = Pattern.compile("(.*?/api/v1/namespaces/[^/]+/keys)/(.+)");
 
-    /** Returns them if the URL is one of that API. */
+    /** Returns an instance if the URL belongs to Roster's keys API. */
     static Optional<DiscoveryKeys> at(URI url, DiscoveryCalls calls) {
         Matcher parts = DIRECTORY.matcher(url.toString());
         return parts.matches()

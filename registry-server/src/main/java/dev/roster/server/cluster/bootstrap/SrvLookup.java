@@ -8,7 +8,7 @@ import java.util.List;
 interface SrvLookup {
 
     /**
-     * A record, without priority and weight, which say nothing of members.
+     * A record without priority and weight, which are irrelevant for membership.
      *
      * @param target host, with a dot at its end or without
      * @param port 0 to 65535
@@ -16,10 +16,10 @@ interface SrvLookup {
     record Srv(String target, int port) {}
 
     /**
-     * Asks once.
+     * Performs one lookup.
      *
      * @return the records in no order; none if the name has none
-     * @throws IOException if no server has answered, or not in a usable way
+     * @throws IOException if no server gave a usable response
      */
     List<Srv> find(String name) throws IOException;
 }

@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the members by the discovery protocol of etcd v2. The key {@code _config/size} below the URL says how many there are. Each
- * makes a key of its name, and those whose keys were made first are the cluster. Keys are only ever added, so every member comes
- * to the same ones, even by a replica that is behind, and each step may be repeated after a lost answer or a restart.
+ * Finds the members with etcd v2's discovery protocol. The key {@code _config/size} below the URL holds the cluster
+ * size. Each member creates a key with its name, and the first ones created form the cluster. Keys are only added, so
+ * all members agree even when reading a lagging replica, and every step can be repeated after a lost response or a
+ * restart.
  */
 public final class UrlDiscovery {
     private static final Logger log = LoggerFactory.getLogger(UrlDiscovery.class);
@@ -35,9 +36,9 @@ public final class UrlDiscovery {
     private final Pause pause;
 
     /**
-     * Makes it; nothing is read or opened before members are looked for.
+     * Creates the discovery; nothing is read or opened until members are looked up.
      *
-     * @param bundles gives the TLS of an SSL bundle by its name
+     * @param bundles returns the SSL context of a named SSL bundle
      */
     public UrlDiscovery(DiscoveryProperties settings, Function<String, SSLContext> bundles, LongSupplier nanoTime,
             Pause pause) {
@@ -115,7 +116,7 @@ public final class UrlDiscovery {
         }
     }
 
-    /** Keys that are no cluster yet. */
+    /** The keys do not describe a complete cluster yet. */
     private static final class NotYet extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -124,7 +125,7 @@ public final class UrlDiscovery {
         }
     }
 
-    /** One look at the keys, which adds what is missing of this member. */
+    /** One poll of the keys, which also creates those that this member has to add. */
     private record Round(URI url, DiscoveryKeys keys, MemberAddress self, @Nullable Integer expected) {
 
         List<MemberAddress> members() throws IOException, InterruptedException, NotYet {

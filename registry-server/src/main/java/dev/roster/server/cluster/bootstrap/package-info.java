@@ -1,6 +1,6 @@
 /**
- * Where the other members are: named in the settings, found by DNS, or registered at a discovery URL. It only answers that
- * question; who is a member of the cluster is said by its log.
+ * Finds the initial members: from the settings, in DNS, or at a discovery URL. It only locates them; the cluster's log
+ * determines membership.
  */
 @NullMarked
 package dev.roster.server.cluster.bootstrap;
