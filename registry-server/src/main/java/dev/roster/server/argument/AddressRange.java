@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class AddressRange {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,3}");
 
-    /** An address of it; bits behind the prefix do not count. */
+    /** Any address in the range; bits after the prefix are ignored. */
     private final byte[] first;
     private final int prefixBits;
 
@@ -36,7 +36,7 @@ public final class AddressRange {
         return new AddressRange(address, Integer.parseInt(bits));
     }
 
-    /** Tells whether an address, as {@link InetAddress#getAddress} gives it, is in the range. */
+    /** Returns whether an address, as {@link InetAddress#getAddress} gives it, is in the range. */
     public boolean contains(byte[] address) {
         if (address.length != first.length) {
             return false;

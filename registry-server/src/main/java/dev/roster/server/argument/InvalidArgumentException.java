@@ -2,7 +2,7 @@ package dev.roster.server.argument;
 
 import org.jspecify.annotations.Nullable;
 
-/** An argument is not of the form that is needed. Names the argument, what was given and what would be accepted. */
+/** An argument is invalid. Carries the argument's name, the given value and the expected form. */
 public final class InvalidArgumentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class InvalidArgumentException extends RuntimeException {
     private final String expected;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
      * @param field name of the argument, as callers know it
      * @param value what was given; null when it was absent or is secret
@@ -39,7 +39,7 @@ public final class InvalidArgumentException extends RuntimeException {
         return expected;
     }
 
-    /** Refuses a number that is not between two others, both included. */
+    /** Rejects a number outside an inclusive range. */
     public static void checkRange(String field, int value, int least, int most) {
         if (value < least || value > most) {
             throw new InvalidArgumentException(field, value, least + " to " + most);

@@ -1,8 +1,8 @@
 package dev.roster.server.argument;
 
 /**
- * A form of names: letters, digits and some characters between them, beginning and ending with a letter or a digit, all of US-ASCII.
- * It is looked at character by character, since names are read with everything that is read from the store.
+ * A name format: US-ASCII letters and digits, with certain other characters allowed in the middle. Checked by a plain
+ * loop for speed, since names are validated on every read from the store.
  */
 public final class NameForm {
     private final boolean upperCase;
@@ -30,7 +30,7 @@ public final class NameForm {
         return new NameForm(false, between, longest);
     }
 
-    /** Tells whether a name has this form. */
+    /** Returns whether a name has this form. */
     public boolean accepts(String name) {
         int last = name.length() - 1;
         if (last < 0 || last >= longest || !isAlphanumeric(name.charAt(0)) || !isAlphanumeric(name.charAt(last))) {

@@ -4,15 +4,15 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds the name that somebody meant who has misspelt it, by how many letters one has to change, add or leave out (Levenshtein 1966). */
+/** Suggests the intended name for a misspelled one, by edit distance (Levenshtein 1966). */
 public final class NearestName {
 
-    /** Most letters that are wrong in a name that somebody meant. */
+    /** Maximum edit distance of a suggestion. */
     private static final int MAX_DISTANCE = 2;
 
     private NearestName() {}
 
-    /** Returns the nearest of the names that there are, the first of those that are equally near, empty if none is near. */
+    /** Returns the closest name, the alphabetically first on a tie, or empty if none is close enough. */
     public static Optional<String> among(Collection<String> names, String given) {
         String best = null;
         int least = MAX_DISTANCE + 1;
@@ -26,7 +26,7 @@ public final class NearestName {
         return Optional.ofNullable(best);
     }
 
-    /** Ends as soon as the distance cannot be less than the limit, and returns the limit. */
+    /** Returns the edit distance, capped at the limit; stops early once the limit is reached. */
     private static int distance(String left, String right, int limit) {
         int[] before = new int[right.length() + 1];
         for (int j = 0; j <= right.length(); j++) {

@@ -1,6 +1,6 @@
 /**
- * What callers give: the forms of names that every feature has, the namespace, and the error that says which argument is not
- * valid and what would be. It knows nothing, so that everything may use it.
+ * Validation of caller input: name formats shared by all features, namespace names, and the exception that reports an
+ * invalid argument and its expected form. Depends on no other package, so all may use it.
  */
 @NullMarked
 package dev.roster.server.argument;

@@ -8,13 +8,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** One task of heavy work, from when it waits for its turn. */
+/** A task of the executor, from queuing to completion. */
 final class CpuTask<T extends @Nullable Object> extends FutureTask<T> {
 
-    /** Has a permit when the task, which has waited for something, may compute again. */
+    /** Released when the paused task may compute again. */
     final Semaphore mayGoOn = new Semaphore(0);
 
-    /** Whose it is; set once, before another thread knows the task. */
+    /** Its caller's share; set once, before the task is published to another thread. */
     @Nullable
     Share share;
 

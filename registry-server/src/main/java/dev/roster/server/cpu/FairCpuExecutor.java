@@ -21,12 +21,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs heavy tasks on a few platform threads. Callers take turns, and none has all threads. A task that waits for the store lets
- * another one compute meanwhile. Thread-safe.
+ * Runs CPU-heavy tasks on a few platform threads, round-robin among callers and with a limit per caller. A task that
+ * blocks on the store yields its slot meanwhile. Thread-safe.
  */
 public final class FairCpuExecutor implements AutoCloseable {
 
-    /** Most tasks that have begun, those that wait for the store included. Each has a thread. */
+    /** Maximum started tasks, including those blocked on the store. Each has a thread. */
     static final int MAX_BEGUN = 256;
 
     private static final long IDLE_SECONDS = 10;
@@ -36,14 +36,14 @@ public final class FairCpuExecutor implements AutoCloseable {
     private final Counter refused;
 
     // All below is guarded by this.
-    /** By caller, in the order of their turns; only those that have something here. */
+    /** By caller, in round-robin order; only callers with queued or started tasks. */
     private final Map<String, Share> shares = new LinkedHashMap<>();
     private final Deque<CpuTask<?>> resuming = new ArrayDeque<>();
     private int waiting;
     private int begun;
     private int computing;
 
-    /** Makes it, without any thread as yet. */
+    /** Creates the executor; threads are started on demand. */
     public FairCpuExecutor(WorkLimits limits, MeterRegistry meters) {
         this.limits = limits;
         this.threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
@@ -57,7 +57,7 @@ public final class FairCpuExecutor implements AutoCloseable {
                 .register(meters);
     }
 
-    /** What one caller has here. */
+    /** One caller's queued and started tasks. */
     static final class Share {
         private final String holder;
         private final Deque<CpuTask<?>> waiting = new ArrayDeque<>();
@@ -74,11 +74,11 @@ public final class FairCpuExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs a task when its turn has come, and waits for it. On a thread that does heavy work already it is run at once.
+     * Queues a task and waits for its result. On one of this executor's threads it runs directly.
      *
-     * @param holder on whose behalf; callers share by this
+     * @param holder identifies the caller for fair sharing
      * @return its result
-     * @throws WorkRefusedException if it was not begun, since too much is waiting
+     * @throws WorkRefusedException if it was not started, because the queue was full or the wait too long
      * @throws Exception what the task threw
      */
     public <T extends @Nullable Object> T call(String holder, Callable<T> work) throws Exception {
@@ -90,7 +90,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         try {
             return result(task);
         } catch (InterruptedException e) {
-            // The server stops, and with it whatever this was for.
+            // The server is shutting down, so the result is no longer needed.
             if (!withdraw(task)) {
                 task.cancel(true);
             }
@@ -130,7 +130,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         beginNext();
     }
 
-    /** Takes back a task that has not begun; tells whether it was so. */
+    /** Removes a task from the queue; returns false if it has already started. */
     private synchronized boolean withdraw(CpuTask<?> task) {
         boolean withdrawn = task.share().waiting.remove(task);
         if (withdrawn) {
@@ -140,7 +140,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         return withdrawn;
     }
 
-    /** Lets tasks compute for which there is room: first those that were begun before. */
+    /** Fills free slots, resuming paused tasks before starting new ones. */
     private void beginNext() {
         while (computing < limits.threads()) {
             CpuTask<?> task = resuming.poll();
@@ -166,7 +166,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         share.computing++;
     }
 
-    /** Returns the first that has something to begin and not its share; it is the last one then. */
+    /** Returns the first caller with a queued task that is below its limits, and moves it to the back. */
     private @Nullable Share nextInTurn() {
         for (Iterator<Share> all = shares.values().iterator(); all.hasNext();) {
             Share share = all.next();
@@ -185,14 +185,14 @@ public final class FairCpuExecutor implements AutoCloseable {
         }
     }
 
-    /** A task is about to wait for something that is no work. */
+    /** Frees the slot of a task that is about to block. */
     synchronized void pause(CpuTask<?> task) {
         computing--;
         task.share().computing--;
         beginNext();
     }
 
-    /** A task has waited and wants to go on. */
+    /** Blocks until a paused task gets a slot again. */
     void resume(CpuTask<?> task) {
         synchronized (this) {
             resuming.add(task);
@@ -201,7 +201,6 @@ public final class FairCpuExecutor implements AutoCloseable {
         task.mayGoOn.acquireUninterruptibly();
     }
 
-    /** A task has ended. */
     synchronized void end(CpuTask<?> task) {
         computing--;
         begun--;
@@ -219,7 +218,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         return computing;
     }
 
-    /** Returns how many callers have something here. */
+    /** Returns how many callers have queued or started tasks. */
     synchronized int holders() {
         return shares.size();
     }
@@ -231,20 +230,20 @@ public final class FairCpuExecutor implements AutoCloseable {
     }
 
     /**
-     * How much heavy work there may be at the same time.
+     * The concurrency and queue limits.
      *
      * @param threads how many tasks compute at once
-     * @param maxWaiting most tasks that wait until they may begin
-     * @param maxWait longest that a task waits until it begins
+     * @param maxWaiting maximum queued tasks
+     * @param maxWait maximum time in the queue
      */
     public record WorkLimits(int threads, int maxWaiting, Duration maxWait) {
 
-        /** Returns how many tasks compute at once, unless it is said: half of the processors, at least two, so that one long task never is all. */
+        /** Returns half the cores, but at least two, so that one long task never blocks all others. */
         public static int defaultThreads(int processors) {
             return Math.max(2, processors / 2);
         }
 
-        /** Returns how many of the threads one caller may have: one is always left for somebody else. */
+        /** Returns the thread limit per caller, which leaves one for other callers unless there is only one. */
         int threadsOfOne() {
             return Math.max(1, threads - 1);
         }
@@ -255,7 +254,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         }
     }
 
-    /** Heavy work that was not begun, because too much of it is there already. Nothing was done. */
+    /** A task was rejected because the executor is overloaded. Nothing was done. */
     public static final class WorkRefusedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -267,7 +266,7 @@ public final class FairCpuExecutor implements AutoCloseable {
     /** A platform thread that does heavy work, one task at a time. */
     static final class HeavyThread extends Thread implements PausingThread {
 
-        /** What it does; read and written by the thread itself alone. */
+        /** The current task; accessed only by this thread. */
         @Nullable
         CpuTask<?> task;
 

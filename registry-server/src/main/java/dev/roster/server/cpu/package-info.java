@@ -1,9 +1,9 @@
 /**
- * Work that takes long for the processors, on a few threads of its own, so that everything else is answered meanwhile.
+ * Runs CPU-heavy work on a few dedicated threads, so that other requests are still served.
  *
- * <p>Offers {@link dev.roster.server.cpu.FairCpuExecutor}. Requests run on virtual threads, which leave the processor only when they
- * wait: two documents that take seconds to read would hold up everybody on a machine with two processors. Platform threads
- * share the processors with the others. Knows neither requests nor what is worked on.
+ * <p>The entry point is {@link dev.roster.server.cpu.FairCpuExecutor}. Requests run on virtual threads, which yield
+ * only when they block: two documents that take seconds to parse would stall all requests on a two-core machine.
+ * Platform threads are time-sliced instead. Independent of requests and of the work itself.
  */
 @NullMarked
 package dev.roster.server.cpu;
