@@ -38,9 +38,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the data centers that follow this one. Writes nothing. May be used by any thread, which waits if nothing has changed. */
+/** Serves changes to the data centers that follow this one, by long polling. Read-only and thread-safe. */
 public final class ChangeExport {
-    /** Where a snapshot goes on: in which of the namespaces that were asked for, and behind what. */
+    /** A snapshot cursor: the index among the requested namespaces, and the last key or name sent. */
     private static final Pattern AFTER = Pattern.compile("(\\d{1,3})/(.{0,400})");
 
     private static final Duration MAX_LAG = Duration.ofDays(36_500);
@@ -54,10 +54,10 @@ public final class ChangeExport {
     private final Duration patience;
 
     /**
-     * Makes it.
+     * Creates the export.
      *
-     * @param cluster tells the id of this cluster, null until there is one
-     * @param patience for how long a request waits for a change
+     * @param cluster supplies the id of this cluster, null until there is one
+     * @param patience how long a request waits for a change
      */
     public ChangeExport(Store store, Topology topology, Supplier<@Nullable String> cluster,
             Reauthorization reauthorization, LastContacts contacts, Duration patience) {
@@ -69,12 +69,12 @@ public final class ChangeExport {
         this.patience = patience;
     }
 
-    /** @param history is another when the follower may read more or less than before, so that it gets a snapshot then */
+    /** @param history changes with the follower's read access, which forces a new snapshot */
     private record Question(String name, String history, List<NamespaceName> services, List<NamespaceName> configs,
             List<String> refused) {}
 
     /**
-     * Tells a follower what has changed since its position. If that cannot be told, a snapshot begins.
+     * Returns the changes since a follower's position, or starts a snapshot if they are unavailable.
      *
      * @throws InvalidArgumentException also if the settings do not name the follower with this caller
      */
@@ -82,7 +82,7 @@ public final class ChangeExport {
         Map<String, AccessScope> refused = new TreeMap<>();
         List<NamespaceName> services = readable(caller, "services", request.services(), Kind.SERVICES, refused);
         List<NamespaceName> configs = readable(caller, "configs", request.configs(), Kind.ITEMS, refused);
-        // A follower has to learn that it may read nothing any more, or it would keep its stand-ins for good.
+        // A follower must learn that it has lost all access, or it would keep its failover instances forever.
         boolean named = request.follower() != null
                 && caller.name().equals(topology.followers().get(request.follower()));
         if (services.isEmpty() && configs.isEmpty() && (refused.isEmpty() || !named)) {
@@ -98,7 +98,7 @@ public final class ChangeExport {
         if (from != null && from.revision() < 0) {
             throw new InvalidArgumentException("position.revision", from.revision(), "a revision, 0 or more");
         }
-        // A member that is cut off from the others must not say that nothing has changed.
+        // A partitioned member must not report that nothing has changed.
         ReadView present = Outcome.await(store.linearizableView());
         contacts.heard(follower, lag, List.copyOf(refused.keySet()));
         Question question = new Question(Objects.requireNonNull(topology.name()),
@@ -113,7 +113,7 @@ public final class ChangeExport {
         return answer;
     }
 
-    /** A namespace that is refused must not hold up the others. */
+    /** Filters by read access, so that one denied namespace does not block the others. */
     private static List<NamespaceName> readable(Caller caller, String field, @Nullable List<String> names, Kind kind,
             Map<String, AccessScope> refused) {
         if (names == null) {
@@ -135,7 +135,7 @@ public final class ChangeExport {
         return namespaces;
     }
 
-    /** Otherwise any reader could make a broken link look whole. */
+    /** Checks the follower's identity; otherwise any reader could make a broken link look healthy. */
     private Partner follower(Caller caller, @Nullable String name) {
         String user = name == null ? null : topology.followers().get(name);
         if (name == null || user == null || !(user.equals(caller.name()) || caller.name().equals(Caller.ANONYMOUS))) {
@@ -185,7 +185,7 @@ public final class ChangeExport {
         }
     }
 
-    /** A follower asks again at once, also one that may read nothing. */
+    /** Delays the response, because even a follower without access polls again at once. */
     private void pause() {
         try {
             Thread.sleep(patience);
@@ -207,7 +207,7 @@ public final class ChangeExport {
         }
     }
 
-    /** Reads whole revisions until the page is full, and tells whether there are others that nobody is woken for. */
+    /** Reads whole revisions until the page is full; returns whether more remain that will trigger no wake-up. */
     private static boolean read(ChangeCursor cursor, Revision end, ExportPage page) {
         while (!page.isFull()) {
             boolean more = cursor.read(end.value(), (_, events) -> {
@@ -257,7 +257,7 @@ public final class ChangeExport {
         return last.toString();
     }
 
-    /** Adds items until the page is full, which so many always make it, and returns the last name. */
+    /** Adds items until the page is full, which one batch always achieves, and returns the last name. */
     private static String items(ReadView view, NamespaceName namespace, String behind, ExportPage page) {
         ConfigView config = new ConfigView(view);
         for (ConfigView.ItemPage.Entry entry : config

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers one answer to a follower. Of what is told twice the last counts. For one thread. */
+/** Collects one response to a follower; for each key the last change wins. Not thread-safe. */
 final class ExportPage {
     /** A page ends with the revision that brings it to this size. */
     private static final int FULL_BYTES = 512 * 1024;
@@ -34,7 +34,7 @@ final class ExportPage {
     /** A page of a revision that brings it beyond this size is not sent. */
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    /** What an entry takes beside its free texts, about. It bounds their number, too. */
+    /** Approximate size of an entry without its free text. It also bounds the number of entries. */
     private static final int ENTRY_BYTES = 300;
 
     private final Map<InstanceKey, FollowedInstance> instances = new LinkedHashMap<>();
@@ -74,7 +74,7 @@ final class ExportPage {
         bytes += ENTRY_BYTES + (offer == null ? 0 : offer.content().length());
     }
 
-    /** What stands in for another data center is not passed on: it would come back. */
+    /** Failover instances are not exported, since they would loop back. */
     private static @Nullable InstanceOffer offer(@Nullable RegisteredInstance instance) {
         if (instance == null || !instance.status().isHealthy() || FailoverInstances.isStandIn(instance)) {
             return null;

@@ -42,14 +42,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each service that has no healthy instance of its own those of the first data center that has some, and takes them away again.
- * To be run again and again by one thread, while this member leads.
+ * Fails a service without healthy local instances over to the first data center that has some, and back again. Run it
+ * repeatedly from one thread while this member is the leader.
  */
 public final class Failover {
-    /** Most services whose changes are on their way at once. */
+    /** Maximum number of services with writes in flight. */
     private static final int AT_ONCE = 64;
 
-    /** With so many writes on their way no further service is added. */
+    /** No further service is added once a batch has this many writes. */
     private static final int MAX_OPERATIONS_AT_ONCE = 1000;
 
     private static final Logger log = LoggerFactory.getLogger(Failover.class);
@@ -63,10 +63,10 @@ public final class Failover {
     private @Nullable ChangeCursor cursor;
 
     /**
-     * Makes it.
+     * Creates the task.
      *
-     * @param turn held from a decision until it is stored. A decision holds only while the copies are as it saw them, so without it a busy
-     *     link would always be first
+     * @param turn held from a decision until it is stored. A decision is valid only while the copies are unchanged, so
+     *     without the lock a busy link would always win
      */
     public Failover(Store store, Lock turn, Topology topology, InstantSource clock) {
         this.store = store;
@@ -75,7 +75,7 @@ public final class Failover {
         this.clock = clock;
     }
 
-    /** Settles some of the services that have changed, and tells whether there may be more to do at once. */
+    /** Reconciles some of the changed services; returns whether more work may be ready. */
     public boolean round() {
         try {
             boolean more = read();
@@ -97,7 +97,7 @@ public final class Failover {
         }
     }
 
-    /** Ceases to follow the store. The next round looks at all services. */
+    /** Stops watching the store. The next round checks all services. */
     public void rest() {
         if (cursor != null) {
             cursor.close();
@@ -148,7 +148,7 @@ public final class Failover {
     /**
      * What is to be written for a service.
      *
-     * @param news what to log once it is written, null if it is served by the same as before
+     * @param news what to log after the write, null if the serving data center is unchanged
      */
     private record Decision(ServiceKey service, Txn txn, @Nullable String news) {}
 
@@ -165,7 +165,7 @@ public final class Failover {
                     operations += decision.txn.then().size();
                 }
             }
-            // Looked at again whatever comes of it: it may fail, or be one step of several.
+            // Always re-check: the write may fail, or be one of several steps.
             decisions.forEach(decision -> unsettled.add(decision.service));
             List<CompletableFuture<TxnResult>> results = decisions.stream().map(one -> store.commit(one.txn)).toList();
             for (int i = 0; i < decisions.size(); i++) {
@@ -217,7 +217,7 @@ public final class Failover {
         return new Decision(service, new Txn(compares, operations, List.of()), news);
     }
 
-    /** A data center that has fallen silent may be gone with all its instances, so it comes after those that speak. */
+    /** A data center with a broken link may be down with all its instances, so it is tried last. */
     private @Nullable String firstWithInstances(ReadView view, ServiceKey service) {
         return topology.follows().stream().filter(source -> source.services().containsValue(service.namespace()))
                 .map(Topology.Source::name)

@@ -14,7 +14,7 @@ import dev.roster.server.store.ReadView;
 
 /** The keys of this package, see its description. */
 final class FederationKeys {
-    /** Begins the parts of large transactions. */
+    /** The key prefix for parts of large transactions. */
     static final String PARTS = "federation/part/";
 
     private static final String FROM = "federation/from/";
@@ -32,7 +32,7 @@ final class FederationKeys {
         return KeyRange.prefix(from(datacenter, ""));
     }
 
-    /** Reads of which data center a key of {@link #copies} is. */
+    /** Returns the data center to which a key of {@link #copies} belongs. */
     static String datacenter(Key copy) {
         return part(copy, 2);
     }
@@ -106,7 +106,7 @@ final class FederationKeys {
         return Key.of(LINK + partner.role() + '/' + partner.name());
     }
 
-    /** Returns what holds as long as a key is as a view shows it. */
+    /** Returns a guard that a key is as in the view. */
     static Compare unchanged(ReadView view, Key key) {
         return view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
                 .orElseGet(() -> Compare.absent(key));

@@ -26,10 +26,10 @@ final class FederationRecords {
     private FederationRecords() {}
 
     /**
-     * How far the copies of a data center are.
+     * The replication position for a data center.
      *
-     * @param scope which namespaces they are of
-     * @param history as the other data center names that whose revision they show; null during a snapshot, when they show none
+     * @param scope the replicated namespaces
+     * @param history the other data center's id for its revision history; null during a snapshot
      */
     record Position(String scope, @Nullable String history, long revision) {
         Value toValue() {
@@ -51,7 +51,7 @@ final class FederationRecords {
     }
 
     /**
-     * A change of an item about which nobody has decided yet.
+     * A replicated item change that awaits a decision.
      *
      * @param changeSet id of the change set that has it, 0 if none has
      * @param held why it cannot be proposed, null if it can or that was not tried
@@ -82,7 +82,7 @@ final class FederationRecords {
     /**
      * Whether a link works, and since when.
      *
-     * @param problem why it does not, null if it does or nobody knows
+     * @param problem why it is broken, null if it works or the cause is unknown
      */
     record LinkState(boolean broken, Instant since, @Nullable String problem) {
         Value toValue() {

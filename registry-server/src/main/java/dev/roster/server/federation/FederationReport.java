@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells people and Prometheus of the other data centers, from this member's replica. Needs no leader. May be used by any thread. */
+/** Reports the state of federation for the API and metrics, from the local replica. Needs no leader. Thread-safe. */
 public final class FederationReport {
     private static final int MAX_LISTED = 100;
     private static final double MILLIS = 1000;
@@ -37,7 +37,7 @@ public final class FederationReport {
     private final Topology topology;
     private final LinkWatch links;
 
-    /** Makes it, and its metrics. */
+    /** Creates the report and registers its metrics. */
     public FederationReport(Store store, Topology topology, LinkWatch links, MeterRegistry meters) {
         this.store = store;
         this.topology = topology;

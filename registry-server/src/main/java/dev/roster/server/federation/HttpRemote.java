@@ -26,19 +26,19 @@ import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks one member of the other cluster by its API, and the next one when that fails. For one thread. */
+/** Calls the API of one member of the other cluster, and moves to the next on failure. Not thread-safe. */
 public final class HttpRemote implements Remote {
     /** More than the largest page takes, with every character escaped. */
     private static final long MAX_ANSWER_BYTES = 32L * 1024 * 1024;
 
-    /** Longest that an answer may take once it has begun: a large page on a thin line. */
+    /** Time limit for the response body: a large page over a slow link. */
     private static final Duration MAX_TRANSFER = Duration.ofSeconds(60);
 
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
     private static final int MAX_DETAIL = 300;
     private static final int OK = 200;
 
-    /** Not the server's own, which refuses the fields that a later version adds. */
+    /** Not the server's mapper, which rejects fields that a later version adds. */
     private final JsonMapper json = JsonMapper.builder().build();
     private final HttpClient client;
     private final List<URI> addresses;
@@ -48,10 +48,10 @@ public final class HttpRemote implements Remote {
     private int next;
 
     /**
-     * Makes it.
+     * Creates the client.
      *
      * @param tokenFile read for each request, so that the token can be replaced
-     * @param timeout longest until an answer begins
+     * @param timeout the timeout for the response headers
      */
     public HttpRemote(HttpClient client, List<URI> addresses, Path tokenFile, Duration timeout) {
         this.client = client;

@@ -12,14 +12,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When other data centers were last heard, by any member. It is known in memory, as lengths of time, so no clock is compared with
- * another. Members tell one another, since any of them may be asked. Thread-safe.
+ * When any member last heard from other data centers. Kept in memory and exchanged as durations, so clocks are never
+ * compared. Members share it, since any of them may be polled. Thread-safe.
  */
 public final class LastContacts {
     private static final String SUBJECT = "federation-contacts";
     private static final int VERSION = 1;
 
-    /** So many are named, which keeps the messages between members small. */
+    /** Maximum number of denied namespaces listed, to keep messages between members small. */
     private static final int MAX_REFUSED = 5;
 
     private final Peers peers;
@@ -28,15 +28,15 @@ public final class LastContacts {
     private final Map<Partner, String> problems = new ConcurrentHashMap<>();
 
     /**
-     * The last word of a data center.
+     * The last contact with a data center.
      *
-     * @param at by this member's count of nanoseconds
+     * @param at by this member's monotonic clock, in nanoseconds
      * @param lag how far behind the follower was then, null if it did not know
      * @param refused what the follower has asked for and may not read
      */
     record Contact(long at, @Nullable Duration lag, List<String> refused) {}
 
-    /** Begins to answer the other members. */
+    /** Registers the handler for requests from other members. */
     public LastContacts(Peers peers, LongSupplier nanoTime) {
         this.peers = peers;
         this.nanoTime = nanoTime;
@@ -66,7 +66,7 @@ public final class LastContacts {
         return problems.get(partner);
     }
 
-    /** Asks the other members, and does not wait for them. One that does not answer has nothing to add. */
+    /** Polls the other members asynchronously, ignoring those that do not respond. */
     void askMembers() {
         long asked = nanoTime();
         for (String member : peers.others()) {
@@ -83,7 +83,7 @@ public final class LastContacts {
         return writer.toBytes();
     }
 
-    /** Counts back from the question, not from the answer: a contact must not grow younger by being passed around. */
+    /** Counts back from the request, not the response, so that a contact never gets younger by being passed around. */
     private void learn(byte[] answer, long asked) {
         ValueReader reader = new ValueReader(answer, VERSION);
         for (int left = reader.count("contacts"); left > 0; left--) {

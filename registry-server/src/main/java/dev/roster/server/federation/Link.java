@@ -51,15 +51,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the copies of one data center up with it. To be run again and again by one thread, while this member leads.
+ * Replicates one data center into local copies. Run it repeatedly from one thread while this member is the leader.
  *
- * <p>Every write compares the stored position with the one that was read before the question was asked. So an answer is only ever
- * stored on top of the state that it continues, whichever member believes that it leads.
+ * <p>Every write compares the stored position with the one read before the request. So a response is stored only on top
+ * of the state that it continues, even if two members believe that they lead.
  */
 public final class Link {
     /**
-     * By how many revisions the position may be ahead of the stored one while they bring nothing. Storing each would never end where two
-     * follow each other; storing none would let the other's history pass it by.
+     * How far the position may run ahead of the stored one over empty revisions. Storing each would loop forever
+     * between mutual followers; storing none would let it fall out of the other's history.
      */
     private static final long MAX_UNSTORED = 10_000;
 
@@ -76,15 +76,15 @@ public final class Link {
     private final Partner partner;
     private @Nullable Progress progress;
 
-    /** How far this member has come from a stored position. */
+    /** This member's progress since a stored position. */
     private static final class Progress {
-        /** Holds while nobody else has written. */
+        /** A guard that no other member has written. */
         Compare stored;
         long storedRevision;
         @Nullable
         FollowPosition position;
         Named named = new Named();
-        /** When the other data center was last as the copies are, at the earliest. */
+        /** The latest time at which the copies are known to have been current. */
         long currentAt;
         /** When the snapshot under way was asked for. */
         long snapshotAt;
@@ -101,12 +101,12 @@ public final class Link {
         }
     }
 
-    /** The copies that the snapshot under way has named, and the memory that they take. */
+    /** The copies that the running snapshot has listed, and their memory size. */
     private static final class Named {
         final Map<Key, Long> sizes = new HashMap<>();
         long bytes;
 
-        /** A part that has failed names its copies again. */
+        /** Idempotent, because a failed part lists its copies again. */
         void add(Key key, @Nullable Value value) {
             long size = value == null ? 0 : memoryBytes(key, value);
             bytes += size - Objects.requireNonNullElse(sizes.put(key, size), 0L);
@@ -114,10 +114,10 @@ public final class Link {
     }
 
     /**
-     * Makes it.
+     * Creates the link.
      *
-     * @param random names what is put before a large transaction
-     * @param turn held while copies are written; {@link Failover} has the same
+     * @param random generates ids for the parts of large transactions
+     * @param turn held while copies are written; shared with {@link Failover}
      * @param name of this data center
      */
     public Link(Store store, LongSupplier random, Lock turn, String name, Topology.Source source, Remote remote,
@@ -132,7 +132,7 @@ public final class Link {
         this.partner = Partner.followed(source.name());
     }
 
-    /** Asks once and stores the answer. Tells whether that went well, so that the next round may follow at once. */
+    /** Polls once and stores the response. Returns whether that succeeded, so that the next round may start at once. */
     public boolean round() throws InterruptedException {
         try {
             return exchange();
@@ -196,7 +196,7 @@ public final class Link {
                 || commit(from, writes, page.position());
     }
 
-    /** Copies stay until the last part has not named them, so callers never find fewer instances than there are. */
+    /** Old copies stay until the snapshot is complete, so lookups never see too few instances. */
     private boolean storePart(Progress from, FollowedChanges page, long asked) throws IOException {
         FollowPosition before = from.position;
         FollowPosition now = page.position();
@@ -210,7 +210,7 @@ public final class Link {
         if (!page.instances().isEmpty() || !page.items().isEmpty()) {
             requireRoom(from.named.bytes);
         }
-        // Snapshots that begin again and again must not pile their copies up: beyond twice the limit, old ones go early.
+        // Restarted snapshots must not pile up copies: beyond twice the limit, old ones are removed early.
         long growth = growth(writes);
         boolean crowded = growth > 0 && from.bytes + growth - source.maxBytes() > source.maxBytes();
         if (!commit(from, writes, null) || ((crowded || now.after() == null) && !removeUnnamed(from))) {
@@ -224,7 +224,9 @@ public final class Link {
         return commit(from, List.of(), now);
     }
 
-    /** Items that may not be read any more are not deleted. Instances go: nothing would tell when they fail. */
+    /**
+     * Keeps the items that may no longer be read. Such instances are removed, since their failures would go unnoticed.
+     */
     private Named refusedItems(List<String> refused) {
         List<NamespaceName> untold = source.configs().entrySet().stream()
                 .filter(pair -> refused.contains("configs/" + pair.getKey())).map(Map.Entry::getValue).toList();
@@ -309,7 +311,7 @@ public final class Link {
         return new PutKey(FederationKeys.arrival(source.name(), item), Arrival.NEW.toValue()).withoutPrevious();
     }
 
-    /** One instance that this cluster would refuse must not hold up all the others. */
+    /** One instance that is invalid here must not block the others. */
     private @Nullable Value copy(FollowedInstance instance) {
         InstanceOffer offer = instance.offer();
         if (offer == null) {
@@ -329,7 +331,7 @@ public final class Link {
         }
     }
 
-    /** Adds what gives a key a value, or removes it, unless it is so already; tells whether it did. */
+    /** Adds a put or delete unless the key already has that value; returns whether it did. */
     private static boolean write(ReadView view, Key key, @Nullable Value value, List<Operation> writes) {
         if (Objects.equals(view.find(key).map(KeyValue::value).orElse(null), value)) {
             return false;

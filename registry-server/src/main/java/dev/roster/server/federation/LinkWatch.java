@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says how the links are. The leader stores when one breaks or is mended, so that "since when" outlasts restarts. {@link #round} is for
- * one thread, the rest for any.
+ * Tracks the state of links. The leader stores when one breaks or recovers, so that the time survives restarts. Call
+ * {@link #round} from one thread; the rest is thread-safe.
  */
 public final class LinkWatch {
-    /** A silence as long as a request waits and members take to tell one another says nothing about the lag. */
+    /** Silence up to one long poll plus the exchange between members does not count as lag. */
     private static final Duration USUAL_SILENCE = Duration.ofSeconds(3);
 
     private static final Logger log = LoggerFactory.getLogger(LinkWatch.class);
@@ -47,7 +47,6 @@ public final class LinkWatch {
     private volatile @Nullable Long begin;
     private List<String> awaited = List.of();
 
-    /** Makes it. */
     public LinkWatch(Store store, Topology topology, LastContacts contacts, InstantSource clock) {
         this.store = store;
         this.topology = topology;
@@ -55,7 +54,7 @@ public final class LinkWatch {
         this.clock = clock;
     }
 
-    /** To be called every second once this member serves. */
+    /** Call this every second once this member is serving. */
     public void round(boolean leads) {
         if (!topology.partners().isEmpty()) {
             begin = Objects.requireNonNullElseGet(begin, contacts::nanoTime);
@@ -144,7 +143,7 @@ public final class LinkWatch {
                 Txn.when(List.of(FederationKeys.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())));
     }
 
-    /** Returns how a link is. A long silence counts as broken even where no leader has stored that. */
+    /** Returns the state of a link. A long silence counts as broken even if no leader has stored that. */
     DataCenterLink link(Partner partner) {
         LinkState stored = LinkState.find(store.view(), partner).orElse(null);
         Contact last = contacts.last(partner).orElse(null);
@@ -152,7 +151,7 @@ public final class LinkWatch {
         Duration lag = last == null ? null : last.lag();
         boolean isLong = silence.compareTo(topology.brokenAfter()) >= 0;
         if (stored != null && stored.broken() && (isLong || last == null)) {
-            // This member may have started since.
+            // This member may have started after the link broke.
             Duration known = Duration.between(stored.since(), now());
             return broken(partner, stored.since(), last == null && known.compareTo(silence) > 0 ? known : silence, lag,
                     stored.problem());
@@ -175,7 +174,7 @@ public final class LinkWatch {
                 millis(lag == null ? silence : silence.plus(lag)), problem);
     }
 
-    /** Of a data center that was never heard, it counts from when this member began to listen. */
+    /** For a data center that was never heard, counts from when this member started listening. */
     private Duration silence(Partner partner) {
         Long last = contacts.last(partner).map(Contact::at).orElse(begin);
         return last == null ? Duration.ZERO : Duration.ofNanos(contacts.nanoTime() - last);

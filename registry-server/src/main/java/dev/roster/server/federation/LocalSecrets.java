@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the secrets that an item has here in place of the masks in a document of another data center. Decrypts nothing. */
+/** Replaces the masks in another data center's document with the item's local secrets. Decrypts nothing. */
 final class LocalSecrets {
     private static final String ENCRYPTED = "{cipher}";
     private static final String END = "{/cipher}";
@@ -62,7 +62,7 @@ final class LocalSecrets {
         StringBuilder filled = new StringBuilder(masked);
         for (DocumentText mask : masks.reversed()) {
             List<DocumentText> own = Objects.requireNonNull(secrets.get(mask.path()));
-            // Once for each profile, say: which one is meant would be a guess that no reviewer could check.
+            // A path may repeat, for example per profile; picking one would be a guess that no reviewer could check.
             if (own.size() > 1 || Objects.requireNonNull(wanted.get(mask.path())).size() > 1 || !mask.hasPlace()) {
                 throw byHand("the secret " + mask.path() + " is there more than once");
             }

@@ -15,7 +15,7 @@ record Partner(String name, boolean isFollower) {
         return new Partner(name, true);
     }
 
-    /** Returns what it is to this data center, in keys and metrics. */
+    /** Returns its role, as used in keys and metrics. */
     String role() {
         return isFollower ? "follower" : "followed";
     }

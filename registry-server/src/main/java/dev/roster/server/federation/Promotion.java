@@ -49,11 +49,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes what has arrived from a namespace of another data center, as one change set in review. It never publishes. To be run again and
- * again by one thread, while this member leads.
+ * Proposes the changes from another data center's namespace as one change set in review; never publishes. Run it
+ * repeatedly from one thread while this member is the leader.
  */
 public final class Promotion {
-    /** Most arrivals that one transaction writes, beside the 400 operations that a change set may take. */
+    /** Maximum number of arrivals that one transaction writes, beside the 400 operations that a change set may take. */
     private static final int MAX_WRITES = 500;
 
     private static final int MAX_REASON = 300;
@@ -72,9 +72,9 @@ public final class Promotion {
     private @Nullable Revision settled;
 
     /**
-     * Makes it.
+     * Creates the task.
      *
-     * @param from one of the namespaces of the source whose configuration is followed
+     * @param from a source namespace whose configuration is followed
      */
     public Promotion(Store store, ChangeSets sets, AuditLog audit, InstantSource clock, Topology.Source source,
             NamespaceName from) {
@@ -88,19 +88,19 @@ public final class Promotion {
         this.author = new Caller(author(source.name()), Role.EDITOR, Caller.Means.NONE, author(source.name()), null);
     }
 
-    /** Returns in whose name the change sets of a data center are written; no user can have it. */
+    /** Returns the author name for a data center's change sets, which no user can have. */
     static String author(String datacenter) {
         return "(data center " + datacenter + ")";
     }
 
-    /** Returns the beginning of a text that is too long. */
+    /** Truncates a text that is too long. */
     static String shortened(String text, int most) {
         return text.length() <= most
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(most - 2)) ? most - 2 : most - 1) + "…";
     }
 
-    /** Brings the change set up to date, and tells whether it had anything to write. */
+    /** Updates the change set; returns whether there was anything to write. */
     public boolean round() {
         ReadView view = store.view();
         // In the midst of a snapshot, only some of the items that were published together may be here.
@@ -119,7 +119,7 @@ public final class Promotion {
                         ProposedChangeSet.range(namespace)).allMatch(range -> view.isUnchanged(range, since));
     }
 
-    /** What is to be written, by one view. */
+    /** The writes derived from one view. */
     private final class Attempt {
         private final ReadView view;
         private final List<Compare> compares = new ArrayList<>();
@@ -144,7 +144,7 @@ public final class Promotion {
                 } else if (ids.contains(changeSet)) {
                     open.addFirst(stored);
                 } else if (operations.size() < MAX_WRITES) {
-                    // Published, rejected or abandoned: somebody has decided about this version.
+                    // Published, rejected or abandoned: this version has been decided.
                     write(stored, null);
                 }
             }
@@ -186,7 +186,7 @@ public final class Promotion {
             return true;
         }
 
-        /** Returns what becomes of an arrival; null if the item is as the other data center has it. */
+        /** Returns the new state of an arrival; null if the item already matches the other data center's. */
         private @Nullable Arrival judge(ItemKey item, ProposedChangeSet proposal) {
             try {
                 ItemChange change = change(item);
@@ -227,7 +227,7 @@ public final class Promotion {
                     "Version " + offer.version() + " in " + source.name() + ", by " + offer.publishedBy()
                             + (offer.comment() == null ? "" : ": " + offer.comment()),
                     Publication.MAX_COMMENT_CHARACTERS);
-            // Checked with its masks first: secrets can be found only in a document that its format allows.
+            // Validate with the masks first: secrets can be located only in a well-formed document.
             Publication masked = new Publication(format, offer.content(), comment);
             return new ItemChange.Publish(item,
                     offer.content().contains(SecretText.MASK)
@@ -254,7 +254,7 @@ public final class Promotion {
             operations.add(next == null ? new DeleteKeys(stored.key()) : new PutKey(stored.key(), next.toValue()));
         }
 
-        /** If somebody else was first, the next round sees what they did. */
+        /** On a conflict, the next round sees the other write. */
         private boolean commit() {
             succeeds();
             return true;

@@ -4,13 +4,13 @@ import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
 import java.io.IOException;
 
-/** The way to a data center that is followed. For one thread. */
+/** The connection to a followed data center. Not thread-safe. */
 @FunctionalInterface
 public interface Remote {
     /**
-     * Asks for changes, and waits for the answer.
+     * Requests changes and blocks for the response.
      *
-     * @throws IOException if there is none; its message is for operators, and has no secret
+     * @throws IOException on failure; its message is for operators and contains no secret
      */
     FollowedChanges ask(FollowRequest request) throws IOException, InterruptedException;
 }

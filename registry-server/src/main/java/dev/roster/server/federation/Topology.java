@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom this data center follows, and who follows it.
+ * The data centers that this one follows, and those that follow it.
  *
- * @param name what the others call it; null only if there are none
+ * @param name this data center's name; null only if there are no others
  * @param follows in the order of failover
  * @param followers the user or application of each data center that may follow, by its name
  * @param brokenAfter after which silence a link counts as broken
  */
 public record Topology(@Nullable String name, List<Source> follows, Map<String, String> followers,
         Duration brokenAfter) {
-    /** Most namespaces of one data center whose services are followed, and most whose items are. */
+    /** Maximum number of followed namespaces per data center, for services and for configuration each. */
     public static final int MAX_NAMESPACES = 100;
 
     public Topology {
