@@ -4,10 +4,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one request to a receiver.
+ * The result of one delivery attempt.
  *
- * @param failure why it did not take the message, without any secret; null if it did
- * @param repeatable whether another attempt may do better
+ * @param failure why it failed, without any secret; null on success
+ * @param repeatable whether a retry may succeed
  * @param retryAfter how long the receiver has asked to wait, zero if it has not
  */
 record Attempt(@Nullable String failure, boolean repeatable, Duration retryAfter) {

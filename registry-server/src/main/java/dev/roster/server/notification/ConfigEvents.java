@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the gray releases that went back and the requests for review among changes of the store. */
+/** Derives gray release rollbacks and review requests from store changes. */
 final class ConfigEvents {
-    /** Most items of a change set that are named. */
+    /** Maximum number of items of a change set that are named. */
     private static final int MAX_ITEMS = 20;
 
     private ConfigEvents() {}

@@ -9,19 +9,19 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * Something that receivers are told of.
+ * An event for receivers.
  *
  * @param subject what it is about within the namespace
  * @param revision the store revision that brought it about
  * @param at when that was
- * @param text one sentence for people
+ * @param text a one-sentence summary
  * @param page where the console shows it, below the namespace
  * @param facts texts, numbers, flags and lists of them; nothing that could quote a secret
  */
 record Event(EventType type, NamespaceName namespace, String subject, long revision, Instant at, String text,
         String page, Map<String, Object> facts) {
 
-    /** Returns what every member of a cluster calls it. */
+    /** Returns its id, which is the same on every member. */
     String id(String cluster) {
         return hash(String.join("\n", cluster, type.label(), namespace.value(), subject, Long.toString(revision)));
     }

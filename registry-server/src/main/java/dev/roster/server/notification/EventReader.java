@@ -26,14 +26,14 @@ final class EventReader {
     private @Nullable Revision services;
     private Revision configuration = Revision.ZERO;
 
-    /** @param started when this member did: the history also holds what was told before */
+    /** @param started when this member started; older events in the history were already sent */
     EventReader(Store store, Outages outages, Instant started) {
         this.store = store;
         this.outages = outages;
         this.started = started;
     }
 
-    /** Tells what has happened since the last call. */
+    /** Emits the events since the last call. */
     void read(Instant now, Consumer<Event> sink) {
         ReadView view = store.view();
         readServices(view, now);
@@ -43,7 +43,7 @@ final class EventReader {
 
     private void readServices(ReadView view, Instant now) {
         Revision last = services;
-        // Counts that have taken only some of the changes are made anew.
+        // If this fails halfway, the counts are rebuilt.
         services = null;
         try {
             if (last == null) {

@@ -3,15 +3,15 @@ package dev.roster.server.notification;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What receivers can be told of. */
+/** The types of event that receivers can subscribe to. */
 public enum EventType {
     /** A service has had no healthy instance for a while. */
     SERVICE_UNHEALTHY("service.unhealthy"),
     /** Such a service has had one again for a while. */
     SERVICE_RECOVERED("service.recovered"),
-    /** A gray release was taken back, by itself or by somebody. */
+    /** A gray release was rolled back, automatically or by a user. */
     GRAY_RELEASE_ROLLED_BACK("gray_release.rolled_back"),
-    /** Somebody asks for the review of a change set. */
+    /** A user requested the review of a change set. */
     REVIEW_REQUESTED("review.requested");
 
     private final String label;

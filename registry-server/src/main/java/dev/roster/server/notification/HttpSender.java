@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Posts messages with the headers of Standard Webhooks. It follows no redirect, and reads no body of an answer. */
+/** Posts messages with Standard Webhooks headers. Follows no redirects and ignores response bodies. */
 final class HttpSender implements Sender, AutoCloseable {
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
 
@@ -34,7 +34,7 @@ final class HttpSender implements Sender, AutoCloseable {
     private final InstantSource clock;
     private final Executor executor;
 
-    /** @param executor has a thread for each attempt, which waits for the receiver */
+    /** @param executor provides a thread for each attempt, which blocks on the receiver */
     HttpSender(@Nullable SSLContext tls, Duration timeout, InstantSource clock, Executor executor) {
         HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER);
@@ -50,7 +50,7 @@ final class HttpSender implements Sender, AutoCloseable {
                 .exceptionally(e -> failed("the request failed with " + kind(e)));
     }
 
-    /** Messages of the client's exceptions are not passed on: they may quote the URL, or whatever the receiver has said. */
+    /** Exception messages of the HTTP client are not passed on: they may quote the URL or the response. */
     private Attempt attempt(Receiver receiver, Message message) {
         HttpRequest request;
         try {

@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What members ask the one that leads, and what it answers: the fate of events, and how receivers stand. */
+/** Requests from followers to the leader: the delivery status of events, and the state of receivers. */
 final class LeaderRpc {
     private static final String FATES = "notification-fates";
     private static final String STATES = "notification-states";
     private static final int VERSION = 1;
-    /** Most events of one question: some 7 KB. */
+    /** Maximum number of events per request: about 7 KB. */
     private static final int MAX_OF_A_QUESTION = 200;
 
     private final Peers peers;
     private final List<Outbox> outboxes;
     private final Set<Outbox> asking = ConcurrentHashMap.newKeySet();
 
-    /** Begins to answer. */
+    /** Registers the handlers for requests from other members. */
     LeaderRpc(Peers peers, List<Outbox> outboxes) {
         this.peers = peers;
         this.outboxes = outboxes;
@@ -29,7 +29,7 @@ final class LeaderRpc {
         peers.answer(STATES, _ -> states());
     }
 
-    /** Has the outboxes let go of what the leader is done with. Does not wait; without an answer they keep everything. */
+    /** Drops events that the leader has settled from the outboxes. Asynchronous; without a response all are kept. */
     void compare(String leader) {
         for (Outbox outbox : outboxes) {
             List<String> ids = outbox.oldest(MAX_OF_A_QUESTION);
@@ -46,14 +46,14 @@ final class LeaderRpc {
     private byte[] fates(byte[] question) {
         ValueReader reader = new ValueReader(question, VERSION);
         String name = reader.text("receiver");
-        // A leader that has not got this receiver yet will never send them: they wait for one that has.
+        // A leader that lacks this receiver will never send them, so they wait for one that has it.
         Optional<Outbox> outbox = outboxes.stream().filter(one -> one.receiver().name().equals(name)).findFirst();
         ValueWriter writer = new ValueWriter(VERSION);
         reader.texts("ids").forEach(id -> writer.choice(outbox.map(one -> one.fate(id)).orElse(Outbox.Fate.WAITING)));
         return writer.toBytes();
     }
 
-    /** Waits for the leader to say how its receivers stand; empty if it does not. */
+    /** Fetches the receiver states from the leader, blocking; empty on failure. */
     Optional<List<ReceiverState>> askStates(String leader) {
         return peers.ask(leader, STATES, new ValueWriter(VERSION).toBytes())
                 .thenApply(answer -> Optional.of(readStates(answer))).exceptionally(_ -> Optional.empty()).join();

@@ -1,7 +1,7 @@
 package dev.roster.server.notification;
 
 /**
- * What one request tells a receiver. It is the same at every attempt.
+ * The content of one webhook request, identical in every attempt.
  *
  * @param id the header {@code webhook-id}
  * @param body JSON

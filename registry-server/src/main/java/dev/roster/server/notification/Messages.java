@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes events as receivers want them. */
+/** Formats events for receivers. */
 final class Messages {
-    /** Most events of a digest that a chat is shown. */
+    /** Maximum number of events of a digest that a chat is shown. */
     private static final int MAX_LINES = 10;
 
     private final String cluster;
     private final @Nullable String console;
 
-    /** @param console where people reach the console, up to and with {@code /console}; null for messages without links */
+    /** @param console the console's URL, including {@code /console}; null for messages without links */
     Messages(String cluster, @Nullable String console) {
         this.cluster = cluster;
         this.console = console;
@@ -97,7 +97,7 @@ final class Messages {
         return line(event.text(), link(event));
     }
 
-    /** Titles are written by anybody who may edit: they must neither call a whole channel nor pass for a link of Roster's. */
+    /** Escapes user-written titles, so that they can neither mention a whole channel nor fake a Roster link. */
     private static String line(String text, @Nullable String link) {
         String plain = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("](", "] (")
                 .replaceAll("\\B@", "@ ").replaceAll("\\R", " ");

@@ -4,13 +4,12 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /**
- * Counts events by what became of them, once for each receiver.
+ * Counts events by outcome, once per receiver.
  *
- * @param failed also counts attempts that are repeated
+ * @param failed also counts attempts that are retried
  */
 public record NotificationMetrics(Counter sent, Counter failed, Counter dropped) {
 
-    /** Registers the counters. */
     public static NotificationMetrics of(MeterRegistry meters) {
         return new NotificationMetrics(counter(meters, "sent"), counter(meters, "failed"), counter(meters, "dropped"));
     }

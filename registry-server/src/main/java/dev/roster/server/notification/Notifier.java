@@ -23,35 +23,35 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells receivers what happens. {@link #round} is to be called a few times a second by one thread, and never waits; the other methods
- * may be used by any thread.
+ * Sends webhook notifications. Call {@link #round}, which never blocks, from one thread a few times a second; the rest
+ * is thread-safe.
  */
 public final class Notifier implements AutoCloseable {
 
     /**
-     * What the operator has said.
+     * The notification settings.
      *
      * @param receivers one at least
-     * @param console where people reach the console, up to and with {@code /console}; null for messages without links
-     * @param unhealthyFor how long a service has no healthy instance before that is told
-     * @param healthyFor how long it has one again before that is told
-     * @param timeout how long a receiver may take to answer
-     * @param tls whom to trust, null for those whom the JDK does
+     * @param console the console's URL, including {@code /console}; null for messages without links
+     * @param unhealthyFor how long a service must have no healthy instance before that is reported
+     * @param healthyFor how long it must be healthy again before that is reported
+     * @param timeout the response timeout
+     * @param tls the trust settings, null for the JDK's
      */
     public record Settings(List<Receiver> receivers, @Nullable String console, Duration unhealthyFor,
             Duration healthyFor, Duration timeout, @Nullable SSLContext tls) {}
 
     /**
-     * How the receivers stand.
+     * The state of the receivers.
      *
-     * @param member who says so: the leader, unless it cannot be asked
+     * @param member the reporting member: the leader, unless it is unreachable
      */
     public record States(String member, List<ReceiverState> receivers) {}
 
     /**
-     * What came of a test message.
+     * The result of a test message.
      *
-     * @param failure why the receiver did not take it, null if it did
+     * @param failure why it failed, null on success
      */
     public record Tested(String receiver, @Nullable String failure) {}
 
@@ -65,9 +65,9 @@ public final class Notifier implements AutoCloseable {
     private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
     /**
-     * Makes it.
+     * Creates the notifier.
      *
-     * @param executor has a thread for each request to a receiver
+     * @param executor provides a thread for each request to a receiver
      */
     public Notifier(Settings settings, Store store, ClusterView cluster, Peers peers, InstantSource clock,
             RandomGenerator random, Executor executor, NotificationMetrics metrics) {
@@ -83,7 +83,7 @@ public final class Notifier implements AutoCloseable {
         this.questions = new LeaderRpc(peers, outboxes);
     }
 
-    /** Notices what has happened, and sends what is due or asks the leader about it. */
+    /** Reads new events; the leader sends those that are due, and followers ask it about theirs. */
     public void round() {
         ClusterState state = cluster.state();
         if (!state.caughtUp() || state.cluster() == null) {
@@ -100,7 +100,7 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** Tells an admin how the receivers stand. It may wait for the leader. */
+    /** Returns the state of the receivers to an admin. May block on the leader. */
     public States states(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ClusterState state = cluster.state();
@@ -110,7 +110,8 @@ public final class Notifier implements AutoCloseable {
     }
 
     /**
-     * Sends a test message from this member, past whatever waits, and waits for the answers. It is neither repeated nor counted.
+     * Sends a test message from this member, bypassing the queue, and waits for the responses. It is neither retried
+     * nor counted.
      *
      * @param name of the receiver, null for all
      */

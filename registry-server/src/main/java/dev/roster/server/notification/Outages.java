@@ -18,11 +18,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a service is said to have no healthy instance, and when to have one again. Each has to last for a while first, and a
- * service that fails again and again has to be well for longer each time. For one thread.
+ * Decides when a service is reported unhealthy or recovered. Each state must last for a while first, and a flapping
+ * service must stay healthy for longer each time. Not thread-safe.
  */
 final class Outages {
-    /** Most services that are kept in mind while they are not well; beyond them the one that failed first is forgotten. */
+    /** Maximum number of unhealthy services tracked; beyond it, the one that failed first is dropped. */
     static final int MAX_SERVICES = 20_000;
     /** After so long without an outage, a service no longer counts as one that flaps. */
     static final Duration CALM = Duration.ofHours(1);
@@ -50,7 +50,7 @@ final class Outages {
         }
     }
 
-    /** A service that is not well, or was not a while ago. */
+    /** A service that is unhealthy, or recently was. */
     private static final class Trouble {
         private boolean unhealthy;
         private boolean toldUnhealthy;
@@ -71,7 +71,7 @@ final class Outages {
         this.healthyFor = healthyFor;
     }
 
-    /** Takes all services as they are, when their changes are not known. */
+    /** Recounts all services, when their changes are unknown. */
     void survey(RegistryView registry, Instant now) {
         Set<ServiceKey> gone = new HashSet<>(counts.keySet());
         registry.forEachService(service -> {
@@ -84,7 +84,7 @@ final class Outages {
         gone.forEach(service -> set(service, Count.NONE, registry.revision(), now));
     }
 
-    /** Takes the changes of one revision. */
+    /** Applies the changes of one revision. */
     void changed(long revision, List<KeyEvent> events, Instant now) {
         Map<ServiceKey, Count> changes = new LinkedHashMap<>();
         for (KeyEvent event : events) {
@@ -97,7 +97,9 @@ final class Outages {
         changes.forEach((service, change) -> set(service, count(service).plus(change), revision, now));
     }
 
-    /** A service that has never been healthy is in trouble once an instance is down, not while all of them start. */
+    /**
+     * A service that has never been healthy counts as unhealthy once an instance is down, not while all are starting.
+     */
     void set(ServiceKey service, Count count, long revision, Instant now) {
         Count before = count(service);
         if (count.instances() == 0) {
@@ -134,7 +136,7 @@ final class Outages {
         return counts.getOrDefault(service, Count.NONE);
     }
 
-    /** Returns what has lasted long enough to be told, once. */
+    /** Returns the state changes that have lasted long enough to be reported, each once. */
     List<Event> due(Instant now) {
         List<Event> events = new ArrayList<>();
         troubles.entrySet().removeIf(entry -> {

@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one receiver is still to be told, in order. One request is under way at a time, and no thread waits for it here, so a slow
- * receiver holds up nobody else. May be used by any thread.
+ * The ordered queue of events for one receiver. One asynchronous request is in flight at a time, so a slow receiver
+ * delays no other. Thread-safe.
  */
 final class Outbox {
-    /** Most events that wait; beyond them the oldest is dropped. */
+    /** Maximum number of events that wait; beyond them the oldest is dropped. */
     static final int MAX_WAITING = 5_000;
-    /** Most events of one message: some 200 KB. */
+    /** Maximum number of events of one message: some 200 KB. */
     static final int MAX_OF_A_DIGEST = 500;
-    /** How long an event is tried. */
+    /** How long delivery of an event is retried. */
     static final Duration MAX_AGE = Duration.ofHours(1);
-    /** Messages that a receiver may get at once; it earns another with each {@link #PACE}. */
+    /** The burst size of the rate limit; one message is refilled per {@link #PACE}. */
     static final int BURST = 5;
     static final Duration PACE = Duration.ofSeconds(10);
     /** How long the leader may take to notice an event that this member has noticed. */
@@ -37,14 +37,14 @@ final class Outbox {
 
     private static final Logger log = LoggerFactory.getLogger(Outbox.class);
 
-    /** What a member knows of an event. The names are part of what members tell one another: add, never rename. */
+    /** An event's delivery status at a member. The names are sent between members: add, never rename. */
     enum Fate {
         UNKNOWN, WAITING, SETTLED
     }
 
     private record Waiting(Event event, Instant since) {}
 
-    /** A message with its events, which stay together until it is taken or given up. */
+    /** A message with its events, which stay together until it is delivered or dropped. */
     private record Batch(Message message, Set<String> ids, Instant since) {}
 
     private final Receiver receiver;
@@ -60,7 +60,7 @@ final class Outbox {
     private boolean underWay;
     private int failures;
     private Instant notBefore = Instant.EPOCH;
-    /** When the receiver has earned back all messages that it got. */
+    /** When the rate limit's bucket is full again. */
     private Instant rested = Instant.EPOCH;
     private long sent;
     private long dropped;
@@ -92,7 +92,7 @@ final class Outbox {
         }
     }
 
-    /** Gives up what is too old, and sends what is due if this member leads. */
+    /** Drops expired events, and sends what is due if this member is the leader. */
     synchronized void round(boolean leading, Messages messages) {
         leads = leading;
         if (underWay) {
@@ -167,7 +167,7 @@ final class Outbox {
         return Duration.ofMillis(Math.max(own, Math.min(asked.toSeconds() + 1, MAX_AGE.toSeconds()) * 1000));
     }
 
-    /** What a member that does not lead lets go of was never its to send, and is not counted. */
+    /** Events dropped by a follower are not counted, since it was not the sender. */
     private void drop(Set<String> ids) {
         ids.forEach(this::settle);
         if (leads && !ids.isEmpty()) {
@@ -197,8 +197,8 @@ final class Outbox {
     }
 
     /**
-     * Takes what the leader says of an event. One that the leader never comes to know is let go: it happened before that member
-     * started, or was an outage that ended just in time by its clock.
+     * Applies the leader's status of an event. One that the leader never learns of is dropped: it predates the leader's
+     * start, or was an outage that ended just in time by its clock.
      */
     synchronized void learn(String id, Fate atLeader) {
         Waiting one = waiting.get(id);

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Somebody who is told of events. Address and credentials are asked for at each attempt, so that their files may change; they throw
+ * A webhook receiver. URL and credentials are read for each attempt, so their files may change; the suppliers throw
  * {@link IllegalArgumentException} with a message that shows no secret.
  *
  * @param name what it is called in logs and in the API
- * @param events what it wants to know
- * @param namespaces of which; all if empty
+ * @param events the event types that it subscribes to
+ * @param namespaces the namespaces that it subscribes to; all if empty
  * @param url where messages go; its path may be a secret
  * @param secrets by which messages are signed, possibly none
  * @param authorization the header of that name, if it wants one
@@ -25,7 +25,7 @@ public record Receiver(String name, Format format, Set<EventType> events, Set<Na
     public enum Format {
         /** For programs. */
         JSON,
-        /** For incoming webhooks of Slack, and of chats that take the same. */
+        /** For Slack's incoming webhooks and compatible chats. */
         SLACK
     }
 

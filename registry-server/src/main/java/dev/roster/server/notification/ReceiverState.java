@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a receiver is served by one member, since that member started.
+ * The delivery statistics of a receiver on one member, since that member started.
  *
- * @param name what the settings call it
- * @param waiting events that it has not taken yet
- * @param sent events that it has taken
+ * @param name its configured name
+ * @param waiting events not yet delivered
+ * @param sent events delivered
  * @param dropped events that were given up
- * @param lastSentAt when it took a message last, null if it never did
+ * @param lastSentAt the last successful delivery, null if there was none
  * @param failure why the last attempt failed, null if it did not
  * @param failingSince since when every attempt has failed, null if the last did not
  */

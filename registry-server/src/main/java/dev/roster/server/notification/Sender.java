@@ -2,7 +2,7 @@ package dev.roster.server.notification;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Brings messages to receivers. */
+/** Delivers messages to receivers. */
 @FunctionalInterface
 interface Sender {
 

@@ -1,6 +1,7 @@
 /**
- * Tells receivers by webhook what needs people. {@link dev.roster.server.notification.Notifier} reads events from this member's replica
- * and puts them into an outbox for each receiver. Every member does that; the one that leads sends. Nothing is stored.
+ * Webhook notifications about events that need an operator. {@link dev.roster.server.notification.Notifier} reads
+ * events from the local replica into an outbox per receiver. Every member does that; only the leader sends. Nothing is
+ * stored.
  */
 @NullMarked
 package dev.roster.server.notification;
