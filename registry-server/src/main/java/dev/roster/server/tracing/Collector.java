@@ -12,7 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exports by OTLP, counts what comes of it, and says once that it fails. The SDK's own log would say so for ever, and quote answers. */
+/**
+ * Exports spans by OTLP, counts the outcomes, and logs an outage once. The SDK would log every failure and quote
+ * responses.
+ */
 final class Collector implements SpanExporter {
     private static final Logger log = LoggerFactory.getLogger(Collector.class);
 

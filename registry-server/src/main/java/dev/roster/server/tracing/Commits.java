@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The commits of this member that may be publications, until they have their spans. May be used by any thread. */
+/** Buffers this member's commits that may be publications, until their spans are created. Thread-safe. */
 public final class Commits {
-    /** Most commits that wait; further ones are not traced. */
+    /** Maximum number of commits that wait; further ones are not traced. */
     private static final int MAX_WAITING = 2_000;
     /** How long a commit waits for the end of its request. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
     /**
-     * A request that has been answered.
+     * A completed request.
      *
      * @param traceparent the header of that name, as is {@code tracestate}
      */
@@ -31,8 +31,8 @@ public final class Commits {
      * A transaction that has succeeded.
      *
      * @param action what the audit log calls it
-     * @param requestId null unless a request to the API has made it
-     * @param request null until that has been answered
+     * @param requestId null unless an API request caused it
+     * @param request null until that request has completed
      */
     record Commit(long revision, Instant start, Instant end, @Nullable String action, @Nullable String requestId,
             @Nullable Answered request) {}
@@ -42,7 +42,6 @@ public final class Commits {
     /** So that requests which have published nothing take no lock. */
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
 
-    /** Makes it. */
     public Commits(InstantSource clock) {
         this.clock = clock;
     }
@@ -62,7 +61,7 @@ public final class Commits {
         return awaited.contains(requestId);
     }
 
-    /** Callers choose the ids of their requests, and may use one twice: so the commit must also have begun within the request. */
+    /** Callers choose request ids and may reuse one, so the commit must also have started within the request. */
     synchronized void answered(String requestId, Answered request) {
         waiting.replaceAll(one -> one.request() == null && requestId.equals(one.requestId())
                 && !one.start().isBefore(request.start())
@@ -70,7 +69,7 @@ public final class Commits {
                         : one);
     }
 
-    /** Takes those of which nothing more is to be learned, or all. */
+    /** Removes and returns the commits that are complete or overdue, or all. */
     synchronized List<Commit> takeComplete(boolean all) {
         Instant overdue = clock.instant().minus(PATIENCE);
         Predicate<Commit> complete = one -> all || one.requestId() == null || one.request() != null

@@ -1,7 +1,7 @@
 package dev.roster.server.tracing;
 
 /**
- * Where in a trace the deliveries of a publication belong.
+ * The parent in a trace for the deliveries of a publication.
  *
  * @param traceId 32 hexadecimal digits; empty if the publication is not traced
  * @param spanId that of the commit; empty if it is not known

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Knows the traces of what this member has committed, and asks the others for the rest. May be used by any thread. */
+/** Remembers the traces of this member's commits, and asks other members for the rest. Thread-safe. */
 final class Origins {
     private static final String SUBJECT = "trace-origin";
     private static final int VERSION = 1;
@@ -16,7 +16,7 @@ final class Origins {
     private final Peers peers;
     private final LinkedHashMap<Long, Origin> known = new LinkedHashMap<>();
 
-    /** Begins to answer. */
+    /** Registers the handler for requests from other members. */
     Origins(Peers peers) {
         this.peers = peers;
         peers.answer(SUBJECT, question -> {
@@ -38,7 +38,7 @@ final class Origins {
         return Optional.ofNullable(known.get(revision));
     }
 
-    /** Returns the origin of a revision as soon as a member tells it, empty if none does. It never fails. */
+    /** Returns the origin of a revision from the first member that knows it, empty if none does. Never fails. */
     CompletableFuture<Optional<Origin>> find(long revision) {
         Optional<Origin> own = known(revision);
         if (own.isPresent()) {

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The recent publications that this member's replica shows, each with its readers here. May be used by any thread. */
+/** Recent publications in the local replica, each with its readers on this member. Thread-safe. */
 public final class Publications implements DeliveryObserver {
-    /** For how long the readers of a publication are followed. */
+    /** How long the readers of a publication are tracked. */
     static final Duration FOLLOWED = Duration.ofMinutes(15);
-    /** An application that reports for the first time later than this has started with the version, and was not waited for. */
+    /** An application whose first report comes later than this started with the version, so it is not a delivery. */
     static final Duration NEWCOMERS = Duration.ofSeconds(30);
-    /** Most versions that are followed; beyond them the oldest publication is forgotten. */
+    /** Maximum number of tracked versions; beyond it, the oldest publication is dropped. */
     private static final int MAX_VERSIONS = 5_000;
 
     private record Version(ItemKey item, long number) {
@@ -45,7 +45,7 @@ public final class Publications implements DeliveryObserver {
     private final Map<Version, Readers> byVersion = new HashMap<>();
     private Revision position = Revision.ZERO;
 
-    /** Makes it; what was published before is not followed. */
+    /** Creates the tracker; earlier publications are ignored. */
     public Publications(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
@@ -74,12 +74,12 @@ public final class Publications implements DeliveryObserver {
         }
     }
 
-    /** Returns the versions that a revision has made, none if it is no publication or not followed. */
+    /** Returns the versions that a revision created; none if it is not a tracked publication. */
     synchronized List<NewVersion> versions(long revision) {
         return find(revision).map(Followed::versions).orElse(List.of());
     }
 
-    /** Takes at most so many waves of readers that are over; with {@code anyway} also those under way. */
+    /** Takes up to {@code most} finished waves of readers; with {@code anyway}, also unfinished ones. */
     synchronized List<Readers.Wave> takeWaves(int most, boolean anyway) {
         catchUp();
         Instant now = clock.instant();
@@ -115,7 +115,7 @@ public final class Publications implements DeliveryObserver {
         }
     }
 
-    /** A log that is replayed, and a backup that is restored, bring versions that were published long ago. */
+    /** Skips old versions, which a log replay or a restore brings. */
     private boolean follow(Revision revision, List<KeyEvent> events) {
         Instant now = clock.instant();
         List<NewVersion> versions = events.stream().flatMap(event -> NewVersion.decode(event).stream())

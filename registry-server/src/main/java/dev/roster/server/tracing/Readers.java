@@ -10,14 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has become of one publication at this member. It keeps few readers however many there are, and gives them out in waves: when
- * none has come for a while, the last one is known. Each wave waits twice as long as the one before, so there are few. Not thread-safe.
+ * The delivery of one publication on this member. Keeps a bounded sample of readers and emits them in waves: a wave
+ * ends after a quiet period, when its last reader is known. The period doubles each time, so waves are few. Not
+ * thread-safe.
  */
 final class Readers {
-    /** Most readers that are shown because they were first; as many again of those that refused. */
+    /** The first this many readers get spans, and as many of those that rejected the version. */
     static final int MAX_SHOWN = 20;
     static final Duration QUIET = Duration.ofSeconds(5);
-    /** A wave that never falls quiet ends after so many times its quiet. */
+    /** A wave that never becomes quiet ends after this many quiet periods. */
     private static final int LONGEST_WAVE = 6;
 
     /**
@@ -28,10 +29,10 @@ final class Readers {
     record Reader(String client, @Nullable String application, String item, long version, int errors, Instant at) {}
 
     /**
-     * What has happened since the wave before. The numbers count from the publication on.
+     * The activity since the previous wave. The counts are cumulative since the publication.
      *
-     * @param lastSent when a stream took it last, null if none did
-     * @param readers those that are shown, in the order of time; the last one is the last of all
+     * @param lastSent when it was last sent to a stream, null if never
+     * @param readers the sampled readers in time order, ending with the last of all
      */
     record Wave(long revision, Instant start, Instant end, int streams, @Nullable Instant lastSent, int applied,
             int refused, List<Reader> readers) {}
@@ -80,7 +81,7 @@ final class Readers {
         waveBegan = Objects.requireNonNullElse(waveBegan, now);
     }
 
-    /** Takes the wave that is over, or with {@code anyway} the one under way. */
+    /** Takes the finished wave or, with {@code anyway}, the unfinished one. */
     Optional<Wave> take(Instant now, boolean anyway) {
         if (waveBegan == null || (!anyway && now.isBefore(lastHeard.plus(quiet))
                 && now.isBefore(waveBegan.plus(quiet.multipliedBy(LONGEST_WAVE))))) {

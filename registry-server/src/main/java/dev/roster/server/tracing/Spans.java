@@ -35,18 +35,18 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what is traced, and makes spans of what has happened already. For one thread at a time. */
+/** Makes sampling decisions and creates spans after the fact. Not thread-safe. */
 final class Spans {
-    /** Most traces that a member begins in a second, whatever callers ask for. */
+    /** Maximum number of traces that a member begins in a second, whatever callers ask for. */
     static final int MAX_PER_SECOND = 20;
-    /** Most versions of one commit that are named. */
+    /** Maximum number of versions of one commit that are named. */
     private static final int MAX_NAMED = 20;
     private static final int MAX_QUEUED = 8_192;
 
     private final SdkTracerProvider provider;
     private final Tracer tracer;
     private final double sampling;
-    /** The id of the trace that a span without a parent begins. */
+    /** The trace id for the next root span. */
     private String nextTrace = "";
     private long second;
     private int ofSecond;
@@ -62,7 +62,7 @@ final class Spans {
         this.tracer = provider.get("dev.roster.server");
     }
 
-    /** Makes the spans of a commit and its request, if it is to be traced. */
+    /** Creates the spans of a commit and its request, if it is sampled. */
     Origin commit(String cluster, Commit commit, List<NewVersion> versions, Instant now) {
         Answered request = commit.request();
         Context parent = request == null
@@ -95,13 +95,13 @@ final class Spans {
         return new Origin(span.getSpanContext().getTraceId(), span.getSpanContext().getSpanId());
     }
 
-    /** Returns what every member assumes of a publication of which no member knows the trace. */
+    /** Returns the origin that every member derives for a publication whose trace no member knows. */
     Origin assumed(String cluster, long revision, Instant now) {
         String trace = derive(cluster, revision);
         return isChosen(trace) && hasRoom(now) ? new Origin(trace, "") : Origin.UNTRACED;
     }
 
-    /** Makes the spans of a delivery and its readers. */
+    /** Creates the spans of a delivery and its readers. */
     void deliver(Origin origin, Wave wave) {
         nextTrace = origin.traceId();
         Context parent = origin.spanId().isEmpty()
@@ -157,7 +157,7 @@ final class Spans {
         }
     }
 
-    /** Exports what is left, for at most so long. */
+    /** Exports the remaining spans, within a timeout. */
     void close(Duration patience) {
         provider.shutdown().join(patience.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -9,13 +9,13 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Notes the requests that have published something, whether a direct handler or Spring MVC answers them. A request and its commit may be
- * on different threads, so they find each other by the id of the request.
+ * Records the requests that published something, whether served by a direct handler or Spring MVC. A request and its
+ * commit may run on different threads, so they are matched by request id.
  */
 public final class TracedRequests extends Handler.Wrapper {
     private final Commits commits;
 
-    /** Makes it around all other handlers. */
+    /** Wraps all other handlers. */
     public TracedRequests(Handler rest, Commits commits) {
         super(rest);
         this.commits = commits;

@@ -14,11 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.MDC;
 
-/** A store that notes the commits which write versions of items. Every way of publishing passes here. */
+/** A store decorator that records the commits that write item versions. Every way of publishing passes through it. */
 public final class TracedStore extends ForwardingStore {
     private final Commits commits;
 
-    /** Makes it over another store. */
     public TracedStore(Store store, Commits commits) {
         super(store);
         this.commits = commits;
@@ -34,7 +33,7 @@ public final class TracedStore extends ForwardingStore {
         return super.commit(txn);
     }
 
-    /** What the parts hold is seen later, in the history. */
+    /** Always recorded, since the content of the parts shows only later, in the history. */
     @Override
     public CompletableFuture<TxnResult> commit(CommitParts command) {
         return noted(() -> super.commit(command));

@@ -19,27 +19,27 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and exports the traces of publications. {@link #round} is to be called a few times a second, and {@link #stop} last, by one
- * thread. No type of OpenTelemetry is named here, since Spring looks at this class even when tracing is off.
+ * Creates and exports the traces of publications. From one thread, call {@link #round} a few times a second and
+ * {@link #stop} last. No OpenTelemetry type appears here, since Spring inspects this class even when tracing is off.
  */
 public final class Tracing {
-    /** Most waves whose trace is being asked for. */
+    /** Maximum number of waves whose trace is being looked up. */
     private static final int MAX_ASKED = 200;
     /** How long a member that stops waits for the collector. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     /**
-     * What the operator has said.
+     * The tracing settings.
      *
      * @param endpoint where spans are posted, with the whole path
-     * @param headers asked for each request
+     * @param headers supplies the headers for each request
      * @param sampling share of the publications that are traced when their caller has not decided it
-     * @param tls null to trust whom the JDK does
+     * @param tls null for the JDK's trust store
      */
     public record Settings(URI endpoint, Supplier<Map<String, String>> headers, double sampling, String serviceName,
             @Nullable Tls tls) {}
 
-    /** Whom to trust, and what to show. */
+    /** TLS settings for the collector: trust and client certificate. */
     public record Tls(SSLContext context, X509TrustManager trust) {}
 
     private record Asked(Readers.Wave wave, CompletableFuture<Optional<Origin>> origin) {}
@@ -51,7 +51,6 @@ public final class Tracing {
     private final Spans spans;
     private final List<Asked> asked = new ArrayList<>();
 
-    /** Makes it. */
     public Tracing(Settings settings, Commits commits, Publications publications, ClusterView cluster, Peers peers,
             MeterRegistry meters) {
         this.commits = commits;
@@ -61,12 +60,12 @@ public final class Tracing {
         this.spans = new Spans(settings, peers.self(), meters);
     }
 
-    /** Makes the spans of what is over. It waits for nothing. */
+    /** Creates the spans of finished work. Never blocks. */
     public void round() {
         round(false);
     }
 
-    /** Makes the spans of what is under way, too, and exports them. */
+    /** Also creates the spans of unfinished work, and exports them. */
     public void stop() {
         round(true);
         spans.close(FAREWELL);

@@ -1,7 +1,7 @@
 /**
- * Traces of OpenTelemetry from a publication to its last reader. Threads that serve only note times, in
- * {@link dev.roster.server.tracing.Commits} and {@link dev.roster.server.tracing.Publications}; {@link dev.roster.server.tracing.Tracing}
- * makes spans of them a moment later.
+ * OpenTelemetry traces from a publication to its last reader. Serving threads only record times, in
+ * {@link dev.roster.server.tracing.Commits} and {@link dev.roster.server.tracing.Publications};
+ * {@link dev.roster.server.tracing.Tracing} turns them into spans shortly afterwards.
  */
 @NullMarked
 package dev.roster.server.tracing;
