@@ -6,12 +6,12 @@ import dev.roster.server.security.ApplicationName;
 import java.util.Optional;
 
 /**
- * Which application of Roster somebody is whom a provider knows by another name. Written {@code shop/orders=prod:orders}, or
- * {@code shop/*=prod:*} where the last parts are alike.
+ * Maps a provider's workload name to a Roster application. Written {@code shop/orders=prod:orders}, or
+ * {@code shop/*=prod:*} to keep the last part.
  *
- * @param theirs the name there, or its beginning
+ * @param theirs the provider's name, or a prefix
  * @param namespace where the application is
- * @param name its name, empty for what follows the beginning
+ * @param name the application name, empty for what follows the prefix
  */
 public record ApplicationRule(String theirs, NamespaceName namespace, String name) {
 
@@ -36,7 +36,7 @@ public record ApplicationRule(String theirs, NamespaceName namespace, String nam
                 : new ApplicationRule(theirs, namespace, new ApplicationName(namespace, name).name());
     }
 
-    /** Returns the application of somebody, empty if they are others. */
+    /** Returns the application for a provider's name, empty if the rule does not match. */
     Optional<ApplicationName> find(String who) {
         if (!name.isEmpty()) {
             return who.equals(theirs) ? Optional.of(new ApplicationName(namespace, name)) : Optional.empty();

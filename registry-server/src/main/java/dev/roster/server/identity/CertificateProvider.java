@@ -14,7 +14,7 @@ import java.util.Set;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
-/** Knows applications by the certificates of their connections, which the server has checked. May be used by any thread. */
+/** Identifies applications by their TLS client certificates, which the server has verified. Thread-safe. */
 public final class CertificateProvider implements Provider {
     private static final String NAME = "certificate";
 
@@ -25,9 +25,9 @@ public final class CertificateProvider implements Provider {
     private final Set<NamespaceName> secrets;
 
     /**
-     * Makes it.
+     * Creates the provider.
      *
-     * @param applications which applications names are; the first that fits counts
+     * @param applications rules that map names to applications; the first match wins
      * @param secrets namespaces whose applications may read the secrets there
      */
     public CertificateProvider(List<ApplicationRule> applications, Set<NamespaceName> secrets) {
@@ -56,7 +56,7 @@ public final class CertificateProvider implements Provider {
                         WorkloadTokens.secretsOf(application, secrets), shown.certificate().getNotAfter().toInstant()));
     }
 
-    /** Authorities check alternative names, and not always the common name beside them. */
+    /** Prefers subject alternative names, since CAs do not always validate the common name beside them. */
     private static List<String> names(X509Certificate certificate) {
         try {
             Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();

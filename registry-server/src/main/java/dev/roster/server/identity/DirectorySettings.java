@@ -6,19 +6,19 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a directory is asked.
+ * The settings of an LDAP directory.
  *
  * @param name what Roster calls it
- * @param urls where its servers are; the next one is asked when one does not answer
- * @param base under which entry everything is
+ * @param urls its servers, tried in order
+ * @param base the base DN
  * @param domain of Active Directory, null for other directories
- * @param reader who looks people up, null if anybody may
- * @param people where people are and by which filter one is found
- * @param groups where groups are and by which filter those of somebody are found
- * @param nameAttribute the attribute of people with their name
- * @param names which groups of Roster the groups are
- * @param lifetime how long an answer holds
- * @param tls whom this member trusts there, null for whom the JDK trusts
+ * @param reader the account for searches, null for anonymous ones
+ * @param people the search for a user
+ * @param groups the search for a user's groups
+ * @param nameAttribute the attribute with the user's name
+ * @param names maps its groups to Roster groups
+ * @param lifetime how long a successful login is valid
+ * @param tls the trust settings, null for the JDK's
  */
 public record DirectorySettings(String name, List<String> urls, String base, @Nullable String domain,
         @Nullable Reader reader, Search people, Search groups, String nameAttribute, GroupNames names,
@@ -29,7 +29,7 @@ public record DirectorySettings(String name, List<String> urls, String base, @Nu
     }
 
     /**
-     * An entry that may search.
+     * The bind account for searches.
      *
      * @param dn its name
      * @param password its password
@@ -42,9 +42,9 @@ public record DirectorySettings(String name, List<String> urls, String base, @Nu
     }
 
     /**
-     * Where to look, and for what.
+     * A search base and filter.
      *
-     * @param base below the base of all, empty for that itself
+     * @param base relative to the base DN; empty for the base DN itself
      * @param filter with {@code {0}} for the name that was given, or the entry of the person
      */
     public record Search(String base, String filter) {}

@@ -9,8 +9,8 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to the directory that trust whom the settings say. JNDI takes the name of a class and no object, so there can be one only in a
- * process.
+ * The socket factory with the directory's trust settings. JNDI takes a class name, not an instance, so a process can
+ * have only one.
  */
 public final class DirectorySockets extends SocketFactory {
     private static volatile @Nullable SSLSocketFactory trusted;

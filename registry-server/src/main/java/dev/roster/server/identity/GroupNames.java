@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which group of Roster a group of a provider is.
+ * Maps a provider's groups to Roster groups.
  *
- * @param names by the names that the provider has for them; empty if both call them alike
+ * @param names keyed by the provider's name; empty to use names unchanged
  */
 public record GroupNames(Map<String, UserName> names) {
 
@@ -21,13 +21,13 @@ public record GroupNames(Map<String, UserName> names) {
         names = Map.copyOf(names);
     }
 
-    /** Returns those that rules say; without any, both sides call groups alike. */
+    /** Creates the mapping from rules; without any, names are used unchanged. */
     public static GroupNames of(List<GroupRule> rules) {
         return new GroupNames(rules.stream()
                 .collect(Collectors.toMap(GroupRule::theirs, GroupRule::ours, (first, second) -> first)));
     }
 
-    /** Returns the groups of Roster; those that can be none are left out. */
+    /** Returns the Roster groups, omitting unmapped and invalid names. */
     SortedSet<UserName> translate(Collection<String> theirs) {
         return theirs.stream().flatMap(name -> translate(name).stream())
                 .collect(Collectors.toCollection(TreeSet::new));

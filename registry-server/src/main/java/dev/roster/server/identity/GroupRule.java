@@ -3,7 +3,7 @@ package dev.roster.server.identity;
 import dev.roster.server.security.UserName;
 
 /**
- * Which group of Roster a group of a provider is. Written {@code THEIRS=OURS}.
+ * Maps one group of a provider to a Roster group. Written {@code THEIRS=OURS}.
  *
  * @param theirs its name, or its id, at the provider
  * @param ours its name in Roster

@@ -8,14 +8,14 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who issues signed tokens, and where the keys for these are.
+ * An issuer of signed tokens, and where its keys are.
  *
- * @param name what Roster calls them
- * @param id what they call themselves in tokens, and where their description is found
- * @param audiences for whom a token has to be; one of them is enough
- * @param keys where the keys are, null for where the description says
- * @param tls whom this member trusts there, null for whom the JDK trusts
- * @param credentials file with the token that this member shows there, null if none is needed
+ * @param name its name in Roster
+ * @param id its {@code iss} value, also the base URL of its discovery document
+ * @param audiences accepted audiences; one match is enough
+ * @param keys the JWKS URL, null to use discovery
+ * @param tls the trust settings, null for the JDK's
+ * @param credentials file with the bearer token for fetching keys, null if none is needed
  */
 public record Issuer(String name, URI id, Set<String> audiences, @Nullable URI keys, @Nullable SSLContext tls,
         @Nullable Path credentials) {
@@ -24,7 +24,7 @@ public record Issuer(String name, URI id, Set<String> audiences, @Nullable URI k
         audiences = Set.copyOf(audiences);
     }
 
-    /** Tells whether nobody on the way to an address can put documents of their own in the place of others. */
+    /** Returns whether an address is safe from tampering in transit: HTTPS, or HTTP on loopback. */
     public static boolean isSafe(URI address) {
         String host = address.getHost();
         if (host == null) {

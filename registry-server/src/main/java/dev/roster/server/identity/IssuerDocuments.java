@@ -19,15 +19,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Fetches what an issuer publishes: its description (OpenID Connect Discovery 1.0) and its keys. Takes some seconds at most. */
+/** Fetches an issuer's discovery document (OpenID Connect Discovery 1.0) and keys, within a few seconds. */
 final class IssuerDocuments {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Kubernetes refuses whoever does not ask for keys by their own media type. */
+    /** Kubernetes rejects key requests that do not accept the JWK Set media type. */
     private static final String ACCEPTED = "application/json, application/jwk-set+json";
 
-    /** That of Entra ID has some ten kilobytes. */
+    /** Entra ID's document has about ten kilobytes. */
     private static final int MAX_BYTES = 1024 * 1024;
 
     private final Issuer issuer;
@@ -75,7 +75,7 @@ final class IssuerDocuments {
         if (credentials != null) {
             request.header("Authorization", "Bearer " + Files.readString(credentials).strip());
         }
-        // The timeout of a request is for the head of its answer, and the rest may come as slowly as it likes.
+        // A request's own timeout covers only the response headers, not a slow body.
         CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request.build(),
                 BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
         try {

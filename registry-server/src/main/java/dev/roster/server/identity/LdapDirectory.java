@@ -36,7 +36,7 @@ import org.springframework.security.ldap.search.FilterBasedLdapUserSearch;
 import org.springframework.security.ldap.userdetails.DefaultLdapAuthoritiesPopulator;
 import org.springframework.security.ldap.userdetails.UserDetailsContextMapper;
 
-/** A directory that speaks LDAP. It checks passwords itself: whoever signs in is bound with theirs. May be used by any thread. */
+/** An LDAP directory. Passwords are checked by binding as the user. Thread-safe. */
 public final class LdapDirectory implements Directory {
     private static final Logger log = LoggerFactory.getLogger(LdapDirectory.class);
     private static final String CONNECT_MILLIS = "2000";
@@ -49,7 +49,7 @@ public final class LdapDirectory implements Directory {
     private final Timer answered;
     private final Timer failed;
 
-    /** Makes it; nothing is asked yet. */
+    /** Creates the client without connecting. */
     public LdapDirectory(DirectorySettings settings, InstantSource clock, MeterRegistry meters) {
         this.settings = settings;
         this.clock = clock;
@@ -109,7 +109,7 @@ public final class LdapDirectory implements Directory {
         return active;
     }
 
-    /** Takes the name that the directory has for somebody, and not what was typed: there are several forms of that. */
+    /** Uses the directory's name for the user instead of the typed one, which has several forms. */
     private record NameMapper(String attribute) implements UserDetailsContextMapper {
 
         @Override
@@ -137,7 +137,7 @@ public final class LdapDirectory implements Directory {
             Authentication user = provider
                     .authenticate(UsernamePasswordAuthenticationToken.unauthenticated(name, password));
             answered.record(Duration.ofNanos(System.nanoTime() - begin));
-            // Not the authentication itself, to whose authorities Spring Security adds how somebody has signed in.
+            // Use the principal: Spring Security adds the login method to the authentication's authorities.
             return user != null && user.getPrincipal() instanceof UserDetails entry
                     ? Optional.of(person(entry))
                     : Optional.empty();
@@ -155,7 +155,7 @@ public final class LdapDirectory implements Directory {
         }
     }
 
-    /** Groups of a directory are called alike whatever the size of the letters. */
+    /** Directory group names are case-insensitive, so the lower-case form is mapped too. */
     private Person person(UserDetails user) {
         return new Person(settings.name(), user.getUsername(),
                 settings.names().translate(user.getAuthorities().stream().map(GrantedAuthority::getAuthority)

@@ -17,19 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys of an issuer. They are looked up again every few minutes in the background, and at once for a token that is signed by another
- * key, but never more often than {@link #PAUSE} says, whatever callers send. When the issuer does not answer, its last keys go on for
- * a day. May be used by any thread.
+ * Caches an issuer's signing keys. They are refreshed every few minutes in the background, and at once for an unknown
+ * key, but at most once per {@link #PAUSE}, whatever callers send. If the issuer is unreachable, its last keys stay
+ * valid for a day. Thread-safe.
  */
 final class SigningKeys implements JWKSource<SecurityContext> {
 
     /** Between two attempts to fetch the keys. */
     static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** Age from which on they are fetched in the background. */
+    /** The age at which the keys are refreshed in the background. */
     static final Duration FRESH = Duration.ofMinutes(5);
 
-    /** Age from which on they are not believed any more: the issuer may have withdrawn one. */
+    /** The age at which the keys are no longer trusted, since the issuer may have revoked one. */
     static final Duration USABLE = Duration.ofHours(24);
 
     private static final Logger log = LoggerFactory.getLogger(SigningKeys.class);
@@ -58,7 +58,7 @@ final class SigningKeys implements JWKSource<SecurityContext> {
 
     private record Fetched(JWKSet keys, Instant at) {}
 
-    /** It cannot be told now whether the issuer has such a key. */
+    /** The issuer's keys cannot be fetched now, so the key may or may not exist. */
     static final class KeysAwayException extends KeySourceException {
         private static final long serialVersionUID = 1L;
 
@@ -83,7 +83,7 @@ final class SigningKeys implements JWKSource<SecurityContext> {
         }
         turn.lock();
         try {
-            // Others that came with a token of the same new key may have fetched it meanwhile.
+            // Another request with the same new key may have fetched it meanwhile.
             found = among(wanted);
             Fetched known = present;
             if (!found.isEmpty() || (known != null && known.at.isAfter(asked))) {
@@ -118,7 +118,7 @@ final class SigningKeys implements JWKSource<SecurityContext> {
         }
     }
 
-    /** Returns how old they are in seconds, not a number as long as there are none. */
+    /** Returns the age of the keys in seconds, NaN while there are none. */
     double age() {
         Fetched known = present;
         return known == null ? Double.NaN : Duration.between(known.at, clock.instant()).toSeconds();

@@ -35,21 +35,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Knows the signed tokens (JWT, RFC 7519) of one issuer. A token is checked by this member alone, with keys that it has, and what came of it
- * is kept for some minutes, since a program shows the same one with every request. May be used by any thread.
+ * Validates the signed tokens (JWT, RFC 7519) of one issuer, locally with cached keys. Results are cached for a few
+ * minutes, since a client sends the same token with every request. Thread-safe.
  */
 public final class TokenProvider implements Provider {
 
-    /** Those with a key that the issuer alone has: one that is shared would let whoever checks tokens make some. */
+    /** Asymmetric algorithms only: a shared key would let every verifier forge tokens. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.PS256, JWSAlgorithm.PS384, JWSAlgorithm.PS512, JWSAlgorithm.ES256,
             JWSAlgorithm.ES384, JWSAlgorithm.ES512);
 
-    /** Access tokens and identity tokens; others of an issuer, such as those that end sessions, let nobody in. */
+    /** Accepts access and ID tokens, but no other types, such as logout tokens. */
     private static final DefaultJOSEObjectTypeVerifier<SecurityContext> TYPES = new DefaultJOSEObjectTypeVerifier<>(
             JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null);
 
-    /** Most tokens that are remembered: some megabytes. */
+    /** Maximum number of tokens that are remembered: some megabytes. */
     private static final int MAX_KNOWN = 10_000;
 
     private final Issuer issuer;
@@ -61,7 +61,7 @@ public final class TokenProvider implements Provider {
             .expireAfterWrite(SigningKeys.FRESH).build();
     private final Counter refused;
 
-    /** Makes it; nothing is fetched yet. */
+    /** Creates the provider without fetching keys. */
     public TokenProvider(Issuer issuer, Subject subject, InstantSource clock, MeterRegistry meters) {
         this(issuer, subject, new IssuerDocuments(issuer)::keys, clock, meters);
     }
@@ -83,7 +83,7 @@ public final class TokenProvider implements Provider {
                 .register(meters);
     }
 
-    /** What a token has to say, by the clock of this member. */
+    /** Verifies the required claims, using this member's clock. */
     private static final class Claims extends DefaultJWTClaimsVerifier<SecurityContext> {
         private final InstantSource clock;
 
@@ -132,7 +132,7 @@ public final class TokenProvider implements Provider {
         }));
     }
 
-    /** Reads a token that says it is of this issuer. */
+    /** Parses a token that claims to be from this issuer. */
     private Optional<JWT> parse(Credentials.Bearer bearer) {
         try {
             JWT token = JWTParser.parse(bearer.secret());

@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens of people.
+ * Maps the tokens of users.
  *
  * @param nameClaim the claim with their name
  * @param groupsClaim the claim with the groups that they are in
- * @param groups which groups of Roster these are
+ * @param groups maps these to Roster groups
  */
 public record UserTokens(String nameClaim, String groupsClaim, GroupNames groups) implements Subject {
 
-    /** Identity tokens of sign-ins are refused: browsers see them, when they are led to the provider to sign out there. */
+    /** Rejects the ID tokens of browser logins, because the redirect for logout exposes them to the browser. */
     @Override
     public ExternalIdentity of(String provider, JWTClaimsSet claims, Instant end) {
         if (claims.getClaim("nonce") != null && claims.getClaim("scope") == null && claims.getClaim("scp") == null) {
@@ -28,7 +28,7 @@ public record UserTokens(String nameClaim, String groupsClaim, GroupNames groups
         return new Person(provider, name, groups.translate(texts(claims.getClaim(groupsClaim))), end);
     }
 
-    /** Some providers send a text where there is one group. */
+    /** Some providers send a string if there is only one group. */
     private static List<String> texts(@Nullable Object claim) {
         return switch (claim) {
             case String one -> List.of(one);

@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Tokens of service accounts of Kubernetes.
+ * Maps the tokens of Kubernetes service accounts.
  *
- * @param applications which applications of Roster they are; the first that fits counts
+ * @param applications rules that map accounts to applications; the first match wins
  * @param secrets namespaces whose applications may read the secrets there
  */
 public record WorkloadTokens(List<ApplicationRule> applications, Set<NamespaceName> secrets) implements Subject {
@@ -38,7 +38,7 @@ public record WorkloadTokens(List<ApplicationRule> applications, Set<NamespaceNa
         return new Workload(provider, application, secretsOf(application, secrets), end);
     }
 
-    /** Returns the right to read the secrets of the own namespace, if that is among some. */
+    /** Returns the right to read the secrets of the application's namespace, if that namespace is listed. */
     static SecretsRight secretsOf(ApplicationName application, Set<NamespaceName> secrets) {
         return secrets.contains(application.namespace())
                 ? SecretsRight.of(Set.of(application.namespace()))

@@ -1,10 +1,9 @@
 /**
- * People and programs whom others know: what an identity provider, a cluster of Kubernetes or a directory says of a caller becomes a
- * {@link dev.roster.server.security.ExternalIdentity}. Whoever lets callers in asks for it through
- * {@link dev.roster.server.security.Provider}.
+ * External identities: what an identity provider, a Kubernetes cluster or a directory asserts about a caller becomes an
+ * {@link dev.roster.server.security.ExternalIdentity}, through {@link dev.roster.server.security.Provider}.
  *
- * <p>Here alone is known how tokens are signed and how a directory is asked, by Nimbus JOSE and Spring Security. What callers send makes a
- * member ask others at most as often as {@link dev.roster.server.identity.SigningKeys} says.
+ * <p>Only this package knows token signatures and LDAP, through Nimbus JOSE and Spring Security. Callers can trigger
+ * key fetches only as often as {@link dev.roster.server.identity.SigningKeys} allows.
  */
 @NullMarked
 package dev.roster.server.identity;
