@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends lines one after another, on a thread of its own. While the receiver is away or slow they wait, up to a bound; further ones are
- * left out and counted, and the receiver is told how many as soon as it takes lines again.
+ * Sends audit lines in order on its own thread. While the receiver is down or slow, they wait in a bounded queue.
+ * Further ones are dropped and counted, and the count is sent once the receiver accepts lines again.
  */
 final class AuditAppender implements AutoCloseable {
 
-    /** Most lines that wait, and their bytes, about. */
+    /** Queue limits, in lines and approximate bytes. */
     static final int MAX_WAITING = 10_000;
 
     static final long MAX_WAITING_BYTES = 8 * 1024 * 1024;
 
-    /** How long the end of the server waits for lines that are not sent yet. */
+    /** How long shutdown waits for unsent lines. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
@@ -46,11 +46,11 @@ final class AuditAppender implements AutoCloseable {
     private boolean failing;
 
     /**
-     * Begins.
+     * Starts the thread.
      *
-     * @param kind {@code file} or {@code syslog}, for people who read metrics
-     * @param pause how long to wait after a line could not be sent, at first; twice as long after each further attempt
-     * @param omission makes the line that tells how many were left out
+     * @param kind {@code file} or {@code syslog}, as a metric tag
+     * @param pause the initial retry delay, doubled after each failure
+     * @param omission creates the line that reports how many were dropped
      */
     AuditAppender(String kind, Transport transport, Duration pause, LongFunction<AuditLine> omission,
             ThreadFactory threads,
@@ -65,7 +65,7 @@ final class AuditAppender implements AutoCloseable {
         this.thread.start();
     }
 
-    /** Takes a line, or counts it when too many wait. */
+    /** Queues a line, or drops and counts it if the queue is full. */
     void offer(AuditLine line) {
         if (waitingBytes.get() < MAX_WAITING_BYTES && waiting.offer(line)) {
             waitingBytes.addAndGet(line.json().length());
@@ -104,7 +104,7 @@ final class AuditAppender implements AutoCloseable {
         Duration next = pause;
         while (!attempt(line)) {
             if (ending.getCount() == 0 || ending.await(next.toMillis(), TimeUnit.MILLISECONDS)) {
-                // The server ends: one attempt for each line is all that there is time for.
+                // Shutting down: there is time for only one attempt per line.
                 leaveOut();
                 return;
             }
@@ -127,7 +127,7 @@ final class AuditAppender implements AutoCloseable {
             }
             return true;
         } catch (IOException | RuntimeException e) {
-            // Certificates that cannot be read are no IOException, and must not end the thread either.
+            // Unreadable certificates throw a RuntimeException, which must not end the thread either.
             if (!failing) {
                 failing = true;
                 log.warn("{} does not take the audit log, and is tried again: {}", transport, reason(e));
@@ -140,7 +140,7 @@ final class AuditAppender implements AutoCloseable {
         return e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ", " + e.getMessage());
     }
 
-    /** Sends what waits, as far as that is done at once, and ends. */
+    /** Sends the queued lines, as far as time allows, and stops. */
     @Override
     public void close() {
         ending.countDown();

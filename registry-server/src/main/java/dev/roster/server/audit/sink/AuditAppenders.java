@@ -14,10 +14,10 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Gives what is done on this member to whoever is to have it at once. May be used by any thread; nobody waits. */
+/** Passes this member's audit entries to all appenders. Thread-safe and non-blocking. */
 public final class AuditAppenders implements AuditSink, AutoCloseable {
 
-    /** ASCII goes through every receiver, and an entry can be cut anywhere without half a character. */
+    /** ASCII passes through every receiver and can be truncated anywhere without splitting a character. */
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY).enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .changeDefaultPropertyInclusion(present -> present.withValueInclusion(JsonInclude.Include.NON_EMPTY))
@@ -30,10 +30,10 @@ public final class AuditAppenders implements AuditSink, AutoCloseable {
     private final List<AuditAppender> outlets = new ArrayList<>();
 
     /**
-     * Makes it, without any outlet.
+     * Creates the sink without appenders.
      *
-     * @param pause how long to wait before a receiver that does not answer is tried again; longer each time
-     * @param threads gives each outlet its thread
+     * @param pause the initial retry delay for an unreachable receiver
+     * @param threads creates each appender's thread
      */
     public AuditAppenders(AuditWriter writer, Duration pause, ThreadFactory threads, MeterRegistry meters) {
         this.writer = writer;
@@ -42,12 +42,12 @@ public final class AuditAppenders implements AuditSink, AutoCloseable {
         this.meters = meters;
     }
 
-    /** Writes to a file from now on. For the start. */
+    /** Adds a file appender. Call this only at startup. */
     public AuditAppenders add(AuditFile file) {
         return add("file", file);
     }
 
-    /** Sends to a receiver from now on. For the start. */
+    /** Adds a syslog appender. Call this only at startup. */
     public AuditAppenders add(SyslogSender receiver) {
         return add("syslog", receiver);
     }
@@ -58,7 +58,6 @@ public final class AuditAppenders implements AuditSink, AutoCloseable {
         return this;
     }
 
-    /** Tells whether nobody is to be told anything. */
     public boolean isEmpty() {
         return outlets.isEmpty();
     }
@@ -73,7 +72,7 @@ public final class AuditAppenders implements AuditSink, AutoCloseable {
         return new AuditLine(entry, JSON.writeValueAsString(entry));
     }
 
-    /** Sends what waits, as far as that is done at once, and ends. */
+    /** Sends the queued lines, as far as time allows, and stops. */
     @Override
     public void close() {
         outlets.forEach(AuditAppender::close);

@@ -14,8 +14,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with a line for each entry, for the server's user alone. When it is full it gets the number 1 behind its name, older ones the
- * next, and the oldest is deleted.
+ * A rolling file with one line per entry, accessible only to the server's user. A full file gets the suffix 1, older
+ * ones move up, and the oldest is deleted.
  */
 public final class AuditFile implements Transport {
     private static final String OWNER_ONLY = "rw-------";
@@ -27,10 +27,10 @@ public final class AuditFile implements Transport {
     private long size;
 
     /**
-     * Makes it; nothing is written yet.
+     * Creates the transport without opening the file.
      *
-     * @param maxBytes how long a file may get, but for the entry that it ends with
-     * @param maxFiles most files, the one that is written included
+     * @param maxBytes the size at which a file is rolled; a single larger entry may exceed it
+     * @param maxFiles maximum number of files, including the current one
      */
     public AuditFile(Path path, long maxBytes, int maxFiles) {
         this.path = path.toAbsolutePath().normalize();
@@ -39,7 +39,7 @@ public final class AuditFile implements Transport {
     }
 
     /**
-     * Makes the file if it is not there, so that whoever starts the server learns at once that this cannot be done.
+     * Creates the file if it is missing, so that a bad path fails at startup.
      *
      * @throws IOException if it can't be written
      */
@@ -55,7 +55,7 @@ public final class AuditFile implements Transport {
     public synchronized void send(AuditLine line) throws IOException {
         byte[] bytes = (line.json() + '\n').getBytes(StandardCharsets.US_ASCII);
         try {
-            // Somebody may have taken the file away, as programs do that collect logs.
+            // A log collector may have moved or deleted the file.
             if (open != null && Files.notExists(path)) {
                 close();
             }
@@ -122,7 +122,7 @@ public final class AuditFile implements Transport {
             try {
                 file.close();
             } catch (IOException e) {
-                // Every entry was written when it came; there is nothing left that could be lost.
+                // Writes are unbuffered, so nothing can be lost.
             }
         }
     }

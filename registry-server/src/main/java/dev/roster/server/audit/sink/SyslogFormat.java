@@ -5,7 +5,8 @@ import dev.roster.server.security.audit.AuditEntry;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Messages by RFC 5424: host is the name of the member, the id of a message is the action, and its text the entry as JSON.
+ * Formats RFC 5424 messages: the host is the member's name, the message id is the action, and the text is the entry as
+ * JSON.
  *
  * @param facility 0 to 23, by which receivers sort messages
  */
@@ -14,7 +15,7 @@ record SyslogFormat(int facility) {
     private static final int NOTICE = 5;
     private static final int MAX_ID_CHARACTERS = 32;
 
-    /** Returns the message; what was refused or failed is a warning. */
+    /** Returns the message; a denied or failed action has severity warning. */
     byte[] message(AuditLine line) {
         AuditEntry entry = line.entry();
         int severity = entry.outcome().equals(AuditLog.DONE) ? NOTICE : WARNING;

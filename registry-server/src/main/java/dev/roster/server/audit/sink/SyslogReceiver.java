@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who takes messages of syslog.
+ * The address of a syslog receiver.
  *
- * @param protocol how they travel
+ * @param protocol the transport
  * @param host DNS name or IP address; an IPv6 address without brackets
  * @param port 1 to 65535
  */
@@ -15,11 +15,11 @@ public record SyslogReceiver(Protocol protocol, String host, int port) {
     private static final Pattern FORM = Pattern
             .compile("(udp|tcp|tls)://(?:\\[([0-9a-fA-F:.]+)]|([A-Za-z0-9._-]+))(?::([0-9]{1,5}))?");
 
-    /** How messages travel, with the port where receivers listen for them by custom. */
+    /** The transport, with its default port. */
     public enum Protocol {
-        /** One datagram each (RFC 5426): what is lost is lost. */
+        /** One datagram per message (RFC 5426), without delivery guarantee. */
         UDP(514),
-        /** One after another on a connection, each with its length in front (RFC 6587). */
+        /** A stream of length-prefixed messages (RFC 6587). */
         TCP(601),
         /** The same, encrypted (RFC 5425). */
         TLS(6514);

@@ -32,10 +32,10 @@ public final class SyslogSender implements Transport {
     private volatile @Nullable Socket plain;
 
     /**
-     * Makes it; it connects with the first entry.
+     * Creates the sender, which connects on the first entry.
      *
      * @param facility 0 to 23, by which receivers sort messages
-     * @param tls says whom to trust, asked with each connection by TLS
+     * @param tls supplies the socket factory for each TLS connection
      */
     public SyslogSender(SyslogReceiver receiver, int facility, Supplier<SSLSocketFactory> tls) {
         this.receiver = receiver;
@@ -83,7 +83,7 @@ public final class SyslogSender implements Transport {
         bare.setKeepAlive(true);
         bare.connect(address(), TIMEOUT_MILLIS);
         Socket socket = receiver.protocol() == Protocol.TLS ? encrypted(bare) : bare;
-        // Receivers say nothing, but that they end: without somebody who listens, the next entry would go nowhere.
+        // Receivers send nothing, but only a read detects a closed connection; without it the next entry would be lost.
         InputStream input = socket.getInputStream();
         Thread.ofVirtual().name("audit-syslog-end").start(() -> awaitEnd(input, bare));
         OutputStream stream = new BufferedOutputStream(socket.getOutputStream(), 8192);
@@ -106,14 +106,14 @@ public final class SyslogSender implements Transport {
         try (bare) {
             byte[] ignored = new byte[512];
             while (input.read(ignored) >= 0) {
-                // Whatever it is, syslog has no answers.
+                // Syslog has no responses; discard the data.
             }
         } catch (IOException e) {
             // The connection has ended in another way.
         }
     }
 
-    /** Closes what is below TLS, since TLS itself would wait for a receiver that takes nothing. */
+    /** Closes the plain socket, since closing TLS would block on a stalled receiver. */
     @Override
     public void close() {
         Socket bare = plain;
@@ -121,7 +121,7 @@ public final class SyslogSender implements Transport {
             try {
                 bare.close();
             } catch (IOException e) {
-                // It is of no use any more, whatever became of it.
+                // The socket is discarded anyway.
             }
         }
     }

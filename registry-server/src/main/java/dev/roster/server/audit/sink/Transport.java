@@ -2,21 +2,21 @@ package dev.roster.server.audit.sink;
 
 import java.io.IOException;
 
-/** How lines get to where they are kept. Lines are sent by one thread. */
+/** Delivers lines to their destination. Only one thread sends. */
 interface Transport extends AutoCloseable {
 
     /**
-     * Sends a line. What it needs for that is opened when it is missing, and given up when it fails.
+     * Sends a line. Opens the connection or file if needed, and closes it on failure.
      *
      * @throws IOException if the line did not get there; it may be sent again
      */
     void send(AuditLine line) throws IOException;
 
-    /** Ends what is open, by whichever thread; a line that is being sent fails then. */
+    /** Closes the connection or file, from any thread; a send in progress then fails. */
     @Override
     void close();
 
-    /** Returns where the lines go, for people. */
+    /** Describes the destination for log messages. */
     @Override
     String toString();
 }
