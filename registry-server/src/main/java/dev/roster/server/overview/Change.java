@@ -10,10 +10,10 @@ import java.time.Instant;
 /** Something that has changed in a namespace. */
 public sealed interface Change {
 
-    /** Returns when, by the clock of the member that noted it. */
+    /** Returns the time of the change, by the recording member's clock. */
     Instant at();
 
-    /** A version of an item was made. */
+    /** A version of an item was created. */
     record OfItem(Instant at, ItemKey item, ReleaseEntry version) implements Change {}
 
     /** Something happened to a gray release. */
@@ -25,6 +25,6 @@ public sealed interface Change {
     /** The maintenance of a host began. */
     record OfHost(Instant at, HostMaintenance maintenance) implements Change {}
 
-    /** The same happened to some instances of a service at about the same time; {@code last} is the last of these changes. */
+    /** Similar changes to instances of a service at about the same time; {@code last} is the latest of them. */
     record OfInstances(Instant at, InstanceChange last, int instances) implements Change {}
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 /**
- * The hits of one kind: all are counted, those of one page are kept. For one thread.
+ * The search hits of one kind: counts all, and keeps one page. Not thread-safe.
  *
  * @param <T> what is found
  */
@@ -25,7 +25,7 @@ public final class Hits<T> {
         this.end = (long) offset + limit;
     }
 
-    /** Returns those that were asked for. */
+    /** Returns the requested page. */
     public List<T> page() {
         return List.copyOf(page);
     }
@@ -43,7 +43,7 @@ public final class Hits<T> {
         add(namespace, 1, () -> Stream.of(hit));
     }
 
-    /** Counts some hits, and asks for them only if one is on the page. */
+    /** Counts hits, and fetches them only if one is on the page. */
     void add(NamespaceName namespace, int count, Supplier<Stream<T>> hits) {
         long first = Math.max(total, begin);
         long wanted = Math.min(total + count, end) - first;

@@ -19,9 +19,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-/** Asks each feature how a namespace stands. May be used by any thread; reads no documents, and asks no other member. */
+/** Collects a namespace's status from all features. Thread-safe; reads no documents and calls no other member. */
 public final class NamespaceSummaries {
-    /** From when a lock for which others wait needs attention: jobs that take turns are done sooner. */
+    /** A contended lock held for this long needs attention; jobs that take turns finish sooner. */
     private static final Duration HELD_LONG = Duration.ofMinutes(15);
 
     private final Store store;
@@ -34,7 +34,6 @@ public final class NamespaceSummaries {
     private final HostMaintenances hosts;
     private final InstantSource clock;
 
-    /** Makes it. */
     public NamespaceSummaries(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
             GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
             InstantSource clock) {
@@ -64,7 +63,7 @@ public final class NamespaceSummaries {
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of());
     }
 
-    /** The store does not say when a holder's turn came, so the time that it has waited counts too. */
+    /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */
     private List<OrderedClaims> longHeld(Caller caller, NamespaceName namespace) {
         Instant before = clock.instant().minus(HELD_LONG);
         return claims.contendedLocks(caller, namespace).stream()

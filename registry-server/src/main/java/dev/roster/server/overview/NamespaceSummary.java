@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 /**
- * How a namespace stands, as far as one caller may read it.
+ * The status of a namespace, limited to what one caller may read.
  *
  * @param services all of them, the worst first
  * @param items all of them, by name
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param grayReleases those that run or are paused
  * @param locks those that are held for long while others wait, the oldest first
  * @param emergencies versions that were published without review and wait for one
- * @param maintenance hosts that are being worked on
+ * @param maintenance hosts in maintenance
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
@@ -44,7 +44,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         return only(services, service -> service.need() == HealthIssue.Need.ATTENTION);
     }
 
-    /** Returns the items that a client could not apply, first those of most such clients. */
+    /** Returns the items that clients failed to apply, those with the most failures first. */
     public List<ItemAdoption> failedItems() {
         return items.stream().filter(item -> item.failed() > 0).sorted(Comparator.comparingInt(item -> -item.failed()))
                 .toList();
@@ -55,12 +55,12 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         return only(changeSets, set -> set.failure() != null);
     }
 
-    /** Returns the other change sets that wait: for reviewers, for somebody to publish them, or for their time. */
+    /** Returns the other pending change sets: in review, approved or scheduled. */
     public List<ChangeSet> waitingChangeSets() {
         return only(changeSets, set -> set.failure() == null && WAITING.contains(set.status()));
     }
 
-    /** Returns the part that an owner answers for. Hosts have no owner, and stay. */
+    /** Returns the part that belongs to an owner. Hosts have no owner and are kept. */
     public NamespaceSummary of(String owner) {
         Map<ItemName, String> owners = itemOwners();
         return new NamespaceSummary(only(services, service -> owner.equals(service.owner())),

@@ -27,17 +27,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 /**
- * Finds a text in services, instances, items and documents that the caller may read. May be used by any thread; shows this member's
- * replica. Names are all searched at once; documents as far as {@link ConfigSearch#scan} gets.
+ * Searches the services, instances, items and documents that the caller may read, in the local replica. Thread-safe.
+ * Names are searched in one call; documents as far as {@link ConfigSearch#scan} gets.
  */
 public final class Search {
-    /** Most hits of each kind in an answer. */
+    /** Maximum number of hits of each kind in a response. */
     private static final int MAX_LIMIT = 1000;
 
     private final Store store;
     private final HealthSurvey survey;
 
-    /** Makes it. */
     public Search(Store store, HealthSurvey survey) {
         this.store = store;
         this.survey = survey;
@@ -85,16 +84,16 @@ public final class Search {
     }
 
     /**
-     * What is searched for.
+     * A search query.
      *
-     * @param namespace where, null for everywhere
-     * @param text what, whatever its case and without the spaces around it
-     * @param offset how many hits of each kind to leave out first
+     * @param namespace the namespace, null for all
+     * @param text the text; case and surrounding spaces are ignored
+     * @param offset the number of hits of each kind to skip
      * @param limit most hits of each kind
      */
     public record Question(@Nullable NamespaceName namespace, String text, int offset, int limit) {
 
-        /** Refuses what is out of range with {@link InvalidArgumentException}. */
+        /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public Question {
             if (text.isBlank() || text.length() > SearchQuery.MAX_CHARACTERS) {
                 throw new InvalidArgumentException("text", text, "1 to " + SearchQuery.MAX_CHARACTERS + " characters");
@@ -108,7 +107,7 @@ public final class Search {
             return new Hits<>(offset, limit);
         }
 
-        /** Returns those whose name has the text: first those that are called so, then those that begin so. */
+        /** Returns those whose name contains the text: exact matches first, then prefix matches. */
         private <T> Stream<T> named(List<T> all, Function<T, String> name) {
             Function<T, String> lower = name.andThen(one -> one.toLowerCase(Locale.ROOT));
             return all.stream().filter(one -> lower.apply(one).contains(text))

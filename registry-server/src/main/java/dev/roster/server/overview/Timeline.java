@@ -25,14 +25,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 /**
- * Tells what has changed last in a namespace, from what the features keep anyway. So it tells a reader nothing that they could not ask
- * for one by one, as the audit log would. May be used by any thread; shows this member's replica.
+ * Lists the recent changes of a namespace from the features' own data in the local replica. Unlike the audit log, it
+ * reveals nothing that a reader could not query anyway. Thread-safe.
  */
 public final class Timeline {
-    /** Most changes of an answer. */
+    /** Maximum number of changes in a response. */
     private static final int MAX_LIMIT = 100;
 
-    /** Within which time like changes of the instances of a service are told as one. */
+    /** Similar instance changes of a service within this time are grouped. */
     private static final Duration TOGETHER = Duration.ofMinutes(1);
 
     private final Store store;
@@ -41,7 +41,6 @@ public final class Timeline {
     private final HostMaintenances hosts;
     private final InstanceHistory history;
 
-    /** Makes it. */
     public Timeline(Store store, ChangeSets changeSets, GrayReleases grayReleases, HostMaintenances hosts,
             InstanceHistory history) {
         this.store = store;
@@ -70,7 +69,7 @@ public final class Timeline {
         return changes.stream().sorted(Comparator.comparing(Change::at).reversed()).limit(limit).toList();
     }
 
-    /** Returns change sets and versions, without the versions that a change set or a gray release tells of. */
+    /** Returns change sets and versions, without versions already covered by a change set or a gray release. */
     private List<Change> ofItems(Caller caller, NamespaceName namespace, int limit) {
         List<ChangeSet> sets = changeSets
                 .list(caller, namespace, set -> set.status() == ChangeSet.Status.PUBLISHED, ChangeSets.KEPT, null)

@@ -1,4 +1,4 @@
-/** Joins what the features know for people who look at all of it: the search, what needs attention, what has changed. It only reads. */
+/** Read-only views across features: search, what needs attention, and recent changes. */
 @NullMarked
 package dev.roster.server.overview;
 
