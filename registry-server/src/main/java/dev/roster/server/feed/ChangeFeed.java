@@ -36,11 +36,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows services, configuration and keys together, as they are at one revision and as they change from there. Following from the
- * revision of a snapshot misses nothing and repeats nothing. May be used by any thread; nothing here waits.
+ * Snapshots and change streams across services, configuration and keys. Subscribing from a snapshot's revision misses
+ * and repeats nothing. Thread-safe and non-blocking.
  */
 public final class ChangeFeed {
-    /** Most keys of a snapshot, and most bytes of them. Who follows more lists them in pages, and follows from that revision. */
+    /** Limits on a snapshot's keys. For more, a client lists them in pages and subscribes from that revision. */
     private static final int MAX_SNAPSHOT_KEYS = 10_000;
     private static final int MAX_SNAPSHOT_BYTES = 4 * 1024 * 1024;
 
@@ -48,13 +48,12 @@ public final class ChangeFeed {
     private final Reauthorization reauthorization;
     private final SharedChanges shared = new SharedChanges();
 
-    /** Makes the feed. */
     public ChangeFeed(Store store, Reauthorization reauthorization) {
         this.store = store;
         this.reauthorization = reauthorization;
     }
 
-    /** Returns everything of an interest as this member's replica shows it now. */
+    /** Returns the current state of a selection from the local replica. */
     public Snapshot snapshot(Caller caller, WatchSelection interest) {
         requireReader(caller, interest);
         ReadView view = store.view();
@@ -85,12 +84,15 @@ public final class ChangeFeed {
     }
 
     /**
-     * Follows an interest, for as long as the caller may do what it may now.
+     * Subscribes to a selection, until the caller loses any of its rights.
      *
-     * @param after the last revision that the caller has seen; changes after it are told
-     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if changes after {@code after} are no longer all kept
-     * @throws dev.roster.server.store.StoreException.RevisionAheadException if this member's replica has not reached {@code after}
-     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller may do less than when it was let in
+     * @param after the last revision that the caller has seen; later changes are delivered
+     * @throws dev.roster.server.store.StoreException.RevisionCompactedException if changes after {@code after} are no
+     *     longer all kept
+     * @throws dev.roster.server.store.StoreException.RevisionAheadException if this member's replica has not reached
+     *     {@code after}
+     * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller has lost rights since
+     *     it authenticated
      */
     public Subscription follow(Caller caller, WatchSelection interest, long after, ChangeListener listener) {
         requireReader(caller, interest);
@@ -108,7 +110,7 @@ public final class ChangeFeed {
                 () -> reauthorization.holds(caller), listener::onDismissed);
         Watch watch = store.watch(ranges, new Revision(after), guard);
         try {
-            // What has changed since the caller was let in, and before the watch began.
+            // Catches a loss of rights between authentication and the start of the watch.
             reauthorization.check(caller);
         } catch (UnauthenticatedException e) {
             watch.close();
@@ -123,7 +125,10 @@ public final class ChangeFeed {
         interest.keys().forEach(keys -> keys.tree().require(caller, Tree.READ, keys.range()));
     }
 
-    /** Lets changes through until the caller has lost a right: one after that is not told, however soon it comes. For one watch. */
+    /**
+     * Passes one watch's changes on until the caller loses a right; no later change is delivered, however soon it
+     * comes.
+     */
     private static final class Guard implements WatchListener {
         private final WatchListener guarded;
         private final List<KeyRange> conditions;
@@ -181,11 +186,9 @@ public final class ChangeFeed {
         }
     }
 
-    /**
-     * What was decoded last, for the others who follow the same. It is held weakly, so it takes no memory that is needed. Thread-safe.
-     */
+    /** Caches recently decoded changes for subscribers of the same selection. Weakly referenced and thread-safe. */
     private static final class SharedChanges {
-        /** More revisions than one watch is told in a row. */
+        /** More revisions than one watch receives in a row. */
         private static final int SLOTS = 256;
 
         private final AtomicReferenceArray<@Nullable WeakReference<Decoded>> slots = new AtomicReferenceArray<>(SLOTS);
@@ -231,7 +234,7 @@ public final class ChangeFeed {
                 return null;
             }
             Change change = new Change(revision.value(), services, instances, items, keys);
-            // What a gray release means depends on who follows it.
+            // The effect of a gray release depends on the subscriber.
             if (trees.isEmpty() && events.stream().noneMatch(event -> GrayChanges.item(event).isPresent())) {
                 shared.keep(events, change);
             }
@@ -243,7 +246,7 @@ public final class ChangeFeed {
                     .map(tree -> new KeyChange(tree.namespace(), tree.relative(event)));
         }
 
-        /** Decodes versions, which everybody gets, and then steps of gray releases of the other items. */
+        /** Decodes new versions, which all subscribers get, and then gray release steps of the other items. */
         private List<ItemStatus> items(List<KeyEvent> events) {
             List<ItemStatus> items = new ArrayList<>();
             events.forEach(event -> ConfigChanges.decode(event).ifPresent(items::add));
@@ -267,7 +270,7 @@ public final class ChangeFeed {
     }
 
     /**
-     * Everything of an interest that one revision changed; at least one thing.
+     * All changes to a selection in one revision; never empty.
      *
      * @param revision the revision
      * @param services services whose definition changed, in the order of the change
@@ -294,29 +297,29 @@ public final class ChangeFeed {
     /** A change of a key of a namespace. */
     public record KeyChange(NamespaceName namespace, KeyEvent event) {}
 
-    /** The keys that there are in a range, in key order. */
+    /** The existing keys of a range, in key order. */
     public record KeysStatus(KeySelection interest, List<KeyValue> keys) {}
 
     /**
-     * Receives what a subscription sees. Calls come one at a time, in the order of revisions, on a thread of the store that
-     * others wait for as well: an implementation must not block.
+     * Receives a subscription's events, one at a time and in revision order. Calls run on a shared store thread, so an
+     * implementation must not block.
      */
     public interface ChangeListener {
 
         /** Called with all changes of one revision, which is greater than that of every call before. */
         void onChange(Change change);
 
-        /** Called now and then, and when asked for, when everything up to a revision has been told. */
+        /** Called periodically and on request, once all changes up to a revision have been delivered. */
         void onProgress(long revision);
 
-        /** Called when changes that have not been told are no longer kept. It is the last call. */
+        /** Called when undelivered changes have been compacted. It is the last call. */
         void onCompacted(long oldestRevision);
 
-        /** Called when the caller may no longer do what it might when it was let in. It is the last call. */
+        /** Called when the caller has lost rights since it authenticated. It is the last call. */
         void onDismissed();
     }
 
-    /** A running subscription to changes. May be used by any thread; nothing here waits. */
+    /** A running subscription. Thread-safe and non-blocking. */
     public interface Subscription extends AutoCloseable {
 
         /** Asks for a call of {@link ChangeListener#onProgress} soon; calls that are pending are made first. */
@@ -328,12 +331,12 @@ public final class ChangeFeed {
     }
 
     /**
-     * Everything of an interest at one revision.
+     * The state of a selection at one revision.
      *
-     * @param revision the store revision that this shows
-     * @param services each service of the interest, in its order
-     * @param items each item of the interest, in its order
-     * @param keys each range of keys of the interest, in its order
+     * @param revision the store revision of this view
+     * @param services the selected services, in order
+     * @param items the selected items, in order
+     * @param keys the selected key ranges, in order
      */
     public record Snapshot(long revision, List<RegisteredService> services, List<ItemStatus> items,
             List<KeysStatus> keys) {

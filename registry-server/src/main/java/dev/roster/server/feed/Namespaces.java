@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Tells which namespaces there are: those that hold an instance, an item or a key, those that follow Git, and the default one. */
+/** Lists the namespaces: those with an instance, an item or a key, those that follow Git, and the default one. */
 public final class Namespaces {
     private final Store store;
 
-    /** Makes it. */
     public Namespaces(Store store) {
         this.store = store;
     }
@@ -37,7 +36,7 @@ public final class Namespaces {
     /**
      * The namespaces at one revision.
      *
-     * @param revision the store revision that this shows
+     * @param revision the store revision of this view
      * @param names ordered by name
      */
     public record Listing(long revision, List<NamespaceName> names) {

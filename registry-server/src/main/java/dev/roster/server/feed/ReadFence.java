@@ -6,13 +6,12 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 
 /**
- * Makes reads as fresh as a caller asks. Features read this member's replica, which only ever moves forward; so whoever
- * waits here first, and reads then, sees at least what was waited for. May be used by any thread.
+ * Provides the read consistency that a caller requests. Features read the local replica, which only moves forward, so a
+ * read after waiting here sees at least the awaited revision. Thread-safe.
  */
 public final class ReadFence {
     private final Store store;
 
-    /** Makes the fence. */
     public ReadFence(Store store) {
         this.store = store;
     }
@@ -25,10 +24,11 @@ public final class ReadFence {
     /**
      * Waits until this member's replica is fresh enough.
      *
-     * @param linearizable whether it must show every change acknowledged to anybody before this call
+     * @param linearizable whether it must include every write acknowledged before this call
      * @param minRevision a revision that it must show, 0 for any
      * @return the revision that it has reached
-     * @throws dev.roster.server.store.StoreException.RevisionAheadException if it has not reached {@code minRevision} in time
+     * @throws dev.roster.server.store.StoreException.RevisionAheadException if it has not reached {@code minRevision}
+     *     in time
      */
     public long await(boolean linearizable, long minRevision) {
         ReadView view = linearizable ? Outcome.await(store.linearizableView()) : store.view();

@@ -8,30 +8,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * What somebody wants to follow: at least one service, item or range of keys, whether or not it exists yet.
+ * What a client watches: at least one service, item or key range, which need not exist yet.
  *
  * @param services services whose instances are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
  * @param items configuration items that are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
- * @param client as whom: what gray releases choose by
+ * @param client the client attributes by which gray releases select
  * @param keys ranges of keys that are wanted, in the order asked for, each once, at most {@value #MAX_TARGETS}
  */
 public record WatchSelection(List<ServiceKey> services, List<ItemKey> items, GrayClient client,
         List<KeySelection> keys) {
 
-    /** Most services, most items, and most ranges of keys of one interest: each is a range that the store compares with every change. */
+    /** The limit for services, items and key ranges each; the store compares every change with each of them. */
     public static final int MAX_TARGETS = 1000;
 
-    /** Makes an interest of somebody whom no gray release chooses. */
+    /** Creates a selection for a client that no gray release selects. */
     public WatchSelection(List<ServiceKey> services, List<ItemKey> items) {
         this(services, items, GrayClient.UNKNOWN);
     }
 
-    /** Makes an interest without keys. */
+    /** Creates a selection without keys. */
     public WatchSelection(List<ServiceKey> services, List<ItemKey> items, GrayClient client) {
         this(services, items, client, List.of());
     }
 
-    /** Drops what is named twice; refuses nothing at all and too much with {@link InvalidArgumentException}. */
+    /** Drops duplicates; rejects an empty or too large selection with {@link InvalidArgumentException}. */
     public WatchSelection {
         checkSize("services", services);
         checkSize("configs", items);
