@@ -21,7 +21,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The znode of an instance. Its path names service and id, whatever its data says: rights were checked for the path. */
+/**
+ * The znode of an instance. Service and id come from its path, not its data, because access was checked for the path.
+ */
 record Announcement(String path) {
 
     private static final String PROTOCOL = "zookeeper";

@@ -38,12 +38,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a persistent instance in the registry for each znode that announces one. A new leader compares all znodes with all copies. From
- * then on it follows the history of both, so it also undoes a late write of its predecessor. For one thread.
+ * Mirrors each discovery znode as a persistent instance. A new leader compares all znodes with all copies, then follows
+ * the history of both, which also undoes late writes of its predecessor. Not thread-safe.
  */
 public final class DiscoveryMirror {
 
-    /** Most writes side by side. */
+    /** Maximum number of concurrent writes. */
     private static final int MAX_TOGETHER = 128;
     private static final int ROUNDS_BETWEEN_RETRIES = 5;
     private static final Caller MIRROR = new Caller("(zookeeper)", Role.APPLICATION, Caller.Means.NONE, "local", null);
@@ -60,12 +60,12 @@ public final class DiscoveryMirror {
     private final Map<InstanceKey, Announcement> copies = new HashMap<>();
     private final SequencedSet<Announcement> due = new LinkedHashSet<>();
 
-    /** What the registry did not take, in the order of the next attempts. */
+    /** Znodes that the registry rejected, in retry order. */
     private final SequencedSet<Announcement> refused = new LinkedHashSet<>();
     private @Nullable Revision followed;
     private long rounds;
 
-    /** Makes a mirror whose writes wait for the store on the given threads. */
+    /** Creates a mirror whose writes wait for the store on the given threads. */
     public DiscoveryMirror(Store store, Znodes znodes, DiscoveryRoots roots, ServiceCatalog catalog, Executor threads,
             MeterRegistry meters) {
         this.store = store;
@@ -76,11 +76,11 @@ public final class DiscoveryMirror {
         skipped = Counter.builder("roster.zookeeper.discovery.skipped")
                 .description("Times that a znode of Curator's discovery was not copied to the registry")
                 .withRegistry(meters);
-        // At 0 from the start, so that the first one is an increase.
+        // Registered at 0, so that the first skip shows as an increase.
         List.of("invalid", "forbidden", "refused").forEach(cause -> skipped.withTag("cause", cause));
     }
 
-    /** Does a round if this member leads, and waits for it. */
+    /** Runs a blocking round if this member is the leader. */
     public void reconcile(boolean leads) {
         if (!leads) {
             forget();
@@ -172,7 +172,7 @@ public final class DiscoveryMirror {
         });
     }
 
-    /** Makes the registry agree with a znode. Returns false if that has to be tried again. */
+    /** Reconciles the registry with a znode. Returns false if a retry is needed. */
     private boolean settle(ReadView view, Announcement znode) {
         InstanceKey key = znode.key(roots.namespace());
         try {

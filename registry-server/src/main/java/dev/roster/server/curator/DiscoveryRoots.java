@@ -8,7 +8,10 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
 import java.util.List;
 
-/** Where znodes announce instances: at {@code <root>/<service>/<id>}. The right to write a znode is no right to register a service. */
+/**
+ * The roots under which znodes announce instances, as {@code <root>/<service>/<id>}. Write access to a znode does not
+ * imply the right to register its service.
+ */
 public record DiscoveryRoots(NamespaceName namespace, List<String> paths) implements Znodes.Vouching {
 
     public DiscoveryRoots {

@@ -1,4 +1,4 @@
-/** Shows in the registry the services that ZooKeeper's clients announce by znodes. */
+/** Mirrors the services that ZooKeeper clients announce through Curator's discovery into the registry. */
 @NullMarked
 package dev.roster.server.curator;
 
