@@ -21,9 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The znode of an instance. Service and id come from its path, not its data, because access was checked for the path.
- */
+/** The znode of an instance. Service and id come from its path, for which access was checked, not from its data. */
 record Announcement(String path) {
 
     private static final String PROTOCOL = "zookeeper";

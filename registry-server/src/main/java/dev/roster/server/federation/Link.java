@@ -224,9 +224,7 @@ public final class Link {
         return commit(from, List.of(), now);
     }
 
-    /**
-     * Keeps the items that may no longer be read. Such instances are removed, since their failures would go unnoticed.
-     */
+    /** Keeps the items that may no longer be read. Such instances are removed, as failures would go unnoticed. */
     private Named refusedItems(List<String> refused) {
         List<NamespaceName> untold = source.configs().entrySet().stream()
                 .filter(pair -> refused.contains("configs/" + pair.getKey())).map(Map.Entry::getValue).toList();

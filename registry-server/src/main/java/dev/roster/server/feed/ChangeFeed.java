@@ -125,10 +125,7 @@ public final class ChangeFeed {
         interest.keys().forEach(keys -> keys.tree().require(caller, Tree.READ, keys.range()));
     }
 
-    /**
-     * Passes one watch's changes on until the caller loses a right; no later change is delivered, however soon it
-     * comes.
-     */
+    /** Passes one watch's changes on until the caller loses a right; no later change is ever delivered. */
     private static final class Guard implements WatchListener {
         private final WatchListener guarded;
         private final List<KeyRange> conditions;

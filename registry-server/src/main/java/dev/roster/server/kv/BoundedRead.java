@@ -58,10 +58,7 @@ final class BoundedRead {
         return new KeysFound(relative, found.more(), found.count());
     }
 
-    /**
-     * Evaluates a transaction on the view without writing. For one with writes, this checks that its response would
-     * fit.
-     */
+    /** Evaluates a transaction without writing. For one with writes, this checks that its response would fit. */
     TxnResult evaluate(Txn txn) {
         boolean holds = view.holds(tree.stored(txn.compares()));
         List<OperationResult> results = new ArrayList<>();

@@ -141,9 +141,7 @@ public final class KeyElections {
                 revision -> store.viewAt(revision).query(query).keys().stream().findFirst().map(tree::relative));
     }
 
-    /**
-     * A waiting candidate. It watches its own key and its predecessor's, so a deletion wakes one candidate, not all.
-     */
+    /** A waiting candidate. It watches its own key and its predecessor's, so a deletion wakes only one. */
     private final class Candidate {
 
         private final Caller caller;

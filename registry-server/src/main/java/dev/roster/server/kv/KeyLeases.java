@@ -117,7 +117,7 @@ public final class KeyLeases {
         return LeaseMarker.exists(view, tree, id) || store.keysOf(id).stream().anyMatch(tree::contains);
     }
 
-    /** Requires write access to all keys of a lease, since a foreign key would stop its holder from revoking it. */
+    /** Requires write access to all keys of a lease: another caller's key would stop its holder from revoking it. */
     void checkAttaching(Caller caller, Tree tree, LeaseId id) {
         List<Key> keys = keysToCheck(caller, tree, id);
         requireOn(caller, tree, Tree.WRITE, keys);

@@ -35,10 +35,7 @@ public final class KeyLimits {
      */
     public static final int MAX_SPAN = 250_000;
 
-    /**
-     * Maximum number of keys on a lease if the caller has grants on only some keys, since each put then checks them
-     * all.
-     */
+    /** Limit on a lease's keys if the caller has grants on only some keys, since each put then checks them all. */
     public static final int MAX_CHECKED_LEASE_KEYS = 10_000;
 
     /** Maximum number of watches of a member, besides those of waiting candidates: about 50 MB. */

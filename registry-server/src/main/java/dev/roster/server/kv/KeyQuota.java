@@ -124,9 +124,7 @@ public final class KeyQuota {
         }
     }
 
-    /**
-     * Checks the puts that a transaction would run at a revision. Its deletes free space only for later transactions.
-     */
+    /** Checks the puts that a transaction would run at a revision. Its deletes free space only afterwards. */
     void admit(TreeTxn txn, ReadView view) {
         Tree tree = txn.tree();
         if (!isFull() && !NamespaceQuota.of(view, tree.namespace()).limitsKeys()) {

@@ -15,9 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds a page in one scan, keeping one entry more than the limit. In key order, the scan stops once the page is full.
- */
+/** Builds a page in one scan, keeping one entry more than the limit. In key order, the scan ends with the page. */
 final class ListingRun {
 
     private final Tree tree;

@@ -173,10 +173,7 @@ final class TreeTxn {
         return asked;
     }
 
-    /**
-     * Returns the transaction to propose. Each branch starts with the client's writes and nested transactions, in
-     * order.
-     */
+    /** Returns the proposal. Each branch starts with the client's writes and nested transactions, in order. */
     Txn logged() {
         return logged;
     }

@@ -97,9 +97,7 @@ final class Outages {
         changes.forEach((service, change) -> set(service, count(service).plus(change), revision, now));
     }
 
-    /**
-     * A service that has never been healthy counts as unhealthy once an instance is down, not while all are starting.
-     */
+    /** A never-healthy service counts as unhealthy once an instance is down, not while all are starting. */
     void set(ServiceKey service, Count count, long revision, Instant now) {
         Count before = count(service);
         if (count.instances() == 0) {

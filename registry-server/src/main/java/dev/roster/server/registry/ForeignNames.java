@@ -37,10 +37,7 @@ public final class ForeignNames {
         return new CheckId(id(id).value());
     }
 
-    /**
-     * Strips brackets, scope and trailing dot. A host that is still invalid becomes a name that never resolves (RFC
-     * 6761).
-     */
+    /** Strips brackets, scope and trailing dot. An invalid host becomes a name that never resolves (RFC 6761). */
     public static String host(String host) {
         String bare = AROUND_HOST.matcher(host).replaceAll("");
         return HostName.isValid(bare) ? bare : readable(host) + hash(fold(host)) + ".invalid";

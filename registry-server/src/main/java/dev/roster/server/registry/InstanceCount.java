@@ -14,9 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * redundantly.
  */
 final class InstanceCount {
-    /**
-     * How long a namespace's count is trusted even near the limit. A burst of registrations may overshoot meanwhile.
-     */
+    /** How long a namespace's count is trusted even near the limit; a burst may overshoot meanwhile. */
     private static final Duration BELIEVED = Duration.ofSeconds(2);
 
     /** Maximum age of any count, because a restore adds many instances in one revision. */

@@ -22,7 +22,7 @@ public record Origin(String protocol, ForeignRegistration declared, Map<String, 
     /** Maximum number of bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
     public static final int MAX_BYTES = 65_536;
 
-    /** Maximum number of tags, most entries of metadata, and most details. */
+    /** Maximum number of tags, of metadata entries and of details. */
     public static final int MAX_ENTRIES = 256;
 
     /** Maximum number of aliases: each is an entry in the index of every member. */

@@ -80,10 +80,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         return Collections.unmodifiableMap(metadata);
     }
 
-    /**
-     * Returns the state after re-registration. Unchanged checks keep their results, so a restart does not cause
-     * flapping.
-     */
+    /** Applies a re-registration. Unchanged checks keep their results, so a restart does not cause flapping. */
     RegisteredInstance registeredAgain(Registration again, Instant now, FlapRules rules) {
         return registered(again, now, now, rules);
     }

@@ -19,10 +19,7 @@ import dev.roster.server.store.Value;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/**
- * Manages service definitions; the last writer wins. Thread-safe; writes block on the store. Reads use the local
- * replica.
- */
+/** Manages service definitions; the last writer wins. Thread-safe; writes block, reads use the local replica. */
 public final class ServiceDefinitions {
     private final Store store;
     private final InstantSource clock;

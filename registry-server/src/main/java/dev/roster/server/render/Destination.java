@@ -131,10 +131,7 @@ final class Destination {
         }
     }
 
-    /**
-     * Returns a message that is safe to log. Details that could quote a private file go into an owner-only file beside
-     * it.
-     */
+    /** Returns a message that is safe to log. Details of a private file go into an owner-only file beside it. */
     String explain(RenderFailure failure) {
         if (failure.detail().isEmpty()) {
             return String.valueOf(failure.getMessage());

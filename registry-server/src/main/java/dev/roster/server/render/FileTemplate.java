@@ -136,9 +136,7 @@ final class FileTemplate {
         };
     }
 
-    /**
-     * Creates the loops of all templates, including included ones, interruptible. FreeMarker has no setting for this.
-     */
+    /** Makes loops interruptible in all templates, even included ones. FreeMarker has no setting for this. */
     private static final class Interruptible extends Configuration {
         private final Set<Template> prepared = new HashSet<>();
 

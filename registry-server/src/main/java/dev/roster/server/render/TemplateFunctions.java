@@ -164,10 +164,7 @@ final class TemplateFunctions {
         return values;
     }
 
-    /**
-     * Returns the text or, if it is masked, a value that fails on use; after a transformation the mask would go
-     * unnoticed.
-     */
+    /** Returns the text or, if it is masked, a value that fails on use; a transformation could hide the mask. */
     private static Object unlessMasked(String text) {
         TemplateScalarModel masked = () -> {
             throw new TemplateError("a secret is masked. Use a token that may read the secrets of its namespace");

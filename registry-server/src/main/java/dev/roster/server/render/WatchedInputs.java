@@ -110,17 +110,13 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         return content;
     }
 
-    /**
-     * Returns whether the file depends on a stream that the server rejects; the client tells no listener about that.
-     */
+    /** Returns whether the file depends on a stream that the server rejects; listeners are not notified of that. */
     boolean isStreamRefused() {
         return !(services.isEmpty() && configs.isEmpty())
                 && client.watch().status().failure() instanceof RosterRejectedException;
     }
 
-    /**
-     * Removes forbidden names from the stream: those added while no server was reachable, or whose access was revoked.
-     */
+    /** Removes forbidden names from the stream: those added during an outage, or whose access was revoked. */
     private static <T> void dropForbidden(Map<Name, Watched<T>> followed, Consumer<Name> asking) {
         for (Name name : List.copyOf(followed.keySet())) {
             try {

@@ -28,9 +28,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     private static final String NO_PROFILE = "default";
     private static final Pattern PROFILE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
 
-    /**
-     * Rejects profiles that are invalid in item names with {@link InvalidArgumentException}, field {@code profiles}.
-     */
+    /** Rejects profiles invalid in item names with {@link InvalidArgumentException}, field {@code profiles}. */
     public Application {
         profiles = List.copyOf(profiles);
         if (profiles.size() > MAX_PROFILES) {

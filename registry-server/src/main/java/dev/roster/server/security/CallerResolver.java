@@ -6,10 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/**
- * Resolves a token, user or external identity to a caller with its rights in a store view. Thread-safe and
- * non-blocking.
- */
+/** Resolves a token, user or external identity to a caller and its rights. Thread-safe and non-blocking. */
 public final class CallerResolver {
     private final InstantSource clock;
     private final UsedTokens used;

@@ -15,9 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A grantee's grants in one namespace, indexed so that the cost of a check does not grow with their number. Immutable.
- */
+/** A grantee's grants in one namespace, indexed so that more grants do not slow down a check. Immutable. */
 public final class GrantSet {
 
     private static final Comparator<Grant> ORDER = Comparator.comparing(Grant::toString);

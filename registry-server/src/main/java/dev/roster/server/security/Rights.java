@@ -181,9 +181,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         return includeWithoutLimit(others) && (limit == null || limit.include(others));
     }
 
-    /**
-     * The others' effective rights are the intersection of their rights and their limit, so including either is enough.
-     */
+    /** The others have the intersection of their rights and their limit, so including either is enough. */
     private boolean includeWithoutLimit(Rights others) {
         boolean all = everywhere.includes(others.everywhere)
                 && others.granted.entrySet().stream().allMatch(entry -> covers(entry.getKey(), entry.getValue()));

@@ -33,10 +33,7 @@ public final class StoreAuthenticator implements Authenticator {
     private final AuditLog audit;
     private final VerifiedPasswords<Revision> verified;
     private final LoginThrottle pace;
-    /**
-     * Throttles undecided attempts separately, so that they slow guessing during an outage but delay no login
-     * afterwards.
-     */
+    /** Throttles undecided attempts separately: they slow guessing during an outage, but no login afterwards. */
     private final LoginThrottle undecided;
     private final PasswordHashLimiter turns;
     private final BooleanSupplier hasUsers;

@@ -119,9 +119,7 @@ public final class Tickets {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(ticket.array());
     }
 
-    /**
-     * Returns an authenticator that accepts tickets and delegates the rest; just the delegate if security is disabled.
-     */
+    /** Returns an authenticator that accepts tickets and delegates the rest; without security, the delegate. */
     public Authenticator over(Authenticator others) {
         return others instanceof Authenticator.OpenAuthenticator ? others : new TicketAuthenticator(others);
     }

@@ -40,9 +40,7 @@ public final class Subscribers {
     /** Maximum number of subscriptions (stream and service) in total: about 200 MB. */
     public static final int MAX_FOLLOWED = 1_000_000;
 
-    /**
-     * Maximum number of streams that are remembered after their end; beyond them the one that ended first is forgotten.
-     */
+    /** Maximum number of ended streams that are remembered; beyond it, the oldest is dropped. */
     static final int MAX_REMEMBERED = 10_000;
 
     private final String member;

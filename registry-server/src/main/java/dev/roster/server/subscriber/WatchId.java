@@ -14,10 +14,7 @@ import java.util.regex.Pattern;
 public record WatchId(long number, String member) {
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{16})-([a-z0-9][a-z0-9-]{0,62})");
 
-    /**
-     * Parses the output of {@link #toString}; rejects anything else with {@link InvalidArgumentException}, field
-     * {@code watch}.
-     */
+    /** Parses {@link #toString}; rejects other text with {@link InvalidArgumentException}, field {@code watch}. */
     public static WatchId parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {

@@ -12,10 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Exports spans by OTLP, counts the outcomes, and logs an outage once. The SDK would log every failure and quote
- * responses.
- */
+/** Exports by OTLP, counts outcomes, and logs an outage once. The SDK would log every failure and quote responses. */
 final class Collector implements SpanExporter {
     private static final Logger log = LoggerFactory.getLogger(Collector.class);
 

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
-/**
- * Serves service lookups and configuration reads: from a server, caching the response, or else from the cache.
- * Thread-safe.
- */
+/** Serves lookups and configuration reads from a server, caching the response, or else from the cache. Thread-safe. */
 final class Lookups {
     private static final Pattern PATHS = Pattern.compile("/api/v1/namespaces/[^/]+/"
             + "(services(/[^/]+(/instances(/[^/]+)?|/load-balancing)?)?|configs(/[^/]+)?|effective-config)");

@@ -35,10 +35,7 @@ public final class Relay {
     private final Streams streams;
     private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
 
-    /**
-     * Creates the relay; {@code anonymous} supplies the Authorization header for local callers that send none, or is
-     * empty.
-     */
+    /** Creates the relay; {@code anonymous} gives the Authorization header (or "") for local callers without one. */
     public Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous,
             MeterRegistry meters) {
         this(servers, cache, callers, anonymous, new Semaphore(ROOM_BYTES), meters);

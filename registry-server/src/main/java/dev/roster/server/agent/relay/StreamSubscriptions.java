@@ -154,10 +154,7 @@ final class StreamSubscriptions {
                 definition, List.copyOf(byId.values())));
     }
 
-    /**
-     * Returns the cached part of the snapshot; empty if there is none. Its revision is 0, so resuming from it misses
-     * nothing.
-     */
+    /** Returns the cached part of the snapshot, if any. Its revision is 0, so resuming from it misses nothing. */
     Optional<Remembered> remembered() {
         List<Kept> keptServices = services.values().stream().flatMap(slot -> cache.find(slot).stream()).toList();
         List<Kept> keptItems = keptItems().stream().flatMap(slot -> cache.find(slot).stream()).toList();

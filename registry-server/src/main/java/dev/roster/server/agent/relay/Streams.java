@@ -21,10 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/**
- * Serves watch streams of services and configuration: relayed from a server and cached, or else from the cache.
- * Thread-safe.
- */
+/** Relays and caches watch streams of services and configuration, or serves them from the cache. Thread-safe. */
 final class Streams {
     static final String PATH = "/api/v1/watch";
 

@@ -27,9 +27,7 @@ record Definition(InstanceKey key, Endpoint endpoint, Traits traits, InstanceSta
                 checks.stream().map(check -> new Check(check.id(), anyMethod, CheckStatus.CRITICAL, null)).toList());
     }
 
-    /**
-     * Each check is registered as a TTL check. It is identical in every registration, so the servers keep its result.
-     */
+    /** Checks are registered as TTL checks, identically each time, so the servers keep their results. */
     InstanceRegistration registration() {
         return new InstanceRegistration(endpoint.host(), endpoint.port(), endpoint.secure(), endpoint.ports(), null,
                 ttl, status,

@@ -55,10 +55,7 @@ public final class Registrations implements FailureSource, AutoCloseable {
                 .description("Local checks that are critical").register(meters);
     }
 
-    /**
-     * Adds a source, and returns the callback for its complete list of instances. For duplicate ids, the earlier source
-     * wins.
-     */
+    /** Adds a source and returns the callback for its full instance list. For duplicate ids, the earlier one wins. */
     synchronized Consumer<List<Definition>> source() {
         int place = sources.size();
         sources.add(List.of());

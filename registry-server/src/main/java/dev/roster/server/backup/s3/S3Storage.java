@@ -13,10 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.http.SdkHttpMethod;
 
-/**
- * Stores objects directly under a bucket prefix. Each is uploaded in one request, so it appears atomically. Not
- * thread-safe.
- */
+/** Stores objects directly under a bucket prefix, each by one request and so atomically. Not thread-safe. */
 public final class S3Storage implements Storage {
 
     /** Enough for a page of a thousand objects with the longest keys. */

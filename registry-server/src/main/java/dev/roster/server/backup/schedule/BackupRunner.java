@@ -45,7 +45,7 @@ public final class BackupRunner {
     }
 
     /**
-     * Creates an attempt, and never throws.
+     * Runs one backup attempt; never throws.
      *
      * @param failures how many have failed in a row before
      */

@@ -89,9 +89,7 @@ final class Draft {
                 null));
     }
 
-    /**
-     * Writes a key unless nothing changes, so that jobs that copy the same configuration every minute wake no watchers.
-     */
+    /** Skips no-op writes, so that jobs that copy the same configuration every minute wake no watchers. */
     Entry write(String key, Value value, UnaryOperator<Entry.Attributes> change) {
         Optional<Entry> before = peek(key);
         Entry.Attributes attributes = change.apply(before.map(Entry::attributes).orElse(Entry.Attributes.NONE));

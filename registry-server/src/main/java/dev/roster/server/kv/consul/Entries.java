@@ -51,10 +51,7 @@ public final class Entries {
                         entry -> entry.key().length() + entry.value().size()));
     }
 
-    /**
-     * Lists the keys with a prefix. If a separator is given, each key is cut after its first occurrence behind the
-     * prefix.
-     */
+    /** Lists the keys with a prefix, each cut after the first separator behind the prefix, if one is given. */
     public IndexedRead<String> names(Caller caller, String prefix, String separator) {
         return scan(caller, store.view(), prefix, new Gathering<>(stored -> {
             String key = layout.values.nameOf(stored.key());

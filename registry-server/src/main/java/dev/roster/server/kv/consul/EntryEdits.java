@@ -31,10 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes Consul entries through Roster's own API. Flags and locks are kept; as in Consul, locks are advisory.
- * Thread-safe.
- */
+/** Changes Consul entries through Roster's API. Keeps flags and locks, which are advisory in Consul. Thread-safe. */
 public final class EntryEdits {
 
     private final Store store;

@@ -194,9 +194,7 @@ public final class EntrySessions {
         return ended;
     }
 
-    /**
-     * Values are neither compared nor sent, so large or frequently written values cannot keep a session from ending.
-     */
+    /** Values are neither compared nor sent, so large or busy ones cannot keep a session from ending. */
     private Txn ending(ReadView view, Session session, List<String> held, LeaseId delaying) {
         String id = session.id();
         List<Compare> compares = new ArrayList<>(

@@ -110,9 +110,7 @@ public final class EntryTransactions {
         }
     }
 
-    /**
-     * Fills in the revisions of written entries. The transaction is committed, so no failure may look like a rejection.
-     */
+    /** Fills in the revisions of written entries. This follows the commit, so no failure may look like a rejection. */
     private TransactionResult settled(TransactionResult verdict, Revision revision) {
         try {
             return new TransactionResult(verdict.results().stream()

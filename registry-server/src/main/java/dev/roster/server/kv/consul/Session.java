@@ -72,10 +72,7 @@ public record Session(String id, String owner, Terms terms, long created) {
         return ID.matcher(text).matches();
     }
 
-    /**
-     * Denies a caller that may not use, renew or end the session. The id is no secret: any reader of a locked key sees
-     * it.
-     */
+    /** Denies a caller that may not use, renew or end it. The id is no secret: readers of a locked key see it. */
     void requireUser(Caller caller, Tree tree) {
         if (!caller.name().equals(owner)) {
             tree.require(caller, Tree.WRITE, KeyRange.ALL);

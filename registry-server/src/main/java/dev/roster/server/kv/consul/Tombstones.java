@@ -54,10 +54,7 @@ final class Tombstones {
                 .mapToLong(mark -> mark.modified().value()).reduce(ofKey(view, prefix), Math::max);
     }
 
-    /**
-     * Merges tombstones until they are within the limit. Needs no compare, since the new one is later than all it
-     * replaces.
-     */
+    /** Merges tombstones down to the limit. Needs no compare, since the new one is later than all it replaces. */
     void merge(Store store) {
         for (Layout.Area area : List.of(layout.gone, layout.cleared)) {
             for (int i = 0; i < MAX_MERGES; i++) {

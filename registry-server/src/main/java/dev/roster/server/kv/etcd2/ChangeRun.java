@@ -15,15 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies one change to a draft, by the rules of etcd 3.4. All checks run before the draft is touched, in etcd's order.
- */
+/** Applies one change to a draft by the rules of etcd 3.4. All checks run first, in etcd's order. */
 final class ChangeRun {
 
-    /**
-     * Maximum number of nodes in a tree. A directory of any size is deleted in one revision, which blocks all other
-     * commands.
-     */
+    /** Limit on a tree's nodes. A directory of any size is deleted in one revision, blocking all other commands. */
     static final int MAX_NODES = 200_000;
 
     private final Draft draft;

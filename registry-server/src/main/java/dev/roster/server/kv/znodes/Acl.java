@@ -96,10 +96,7 @@ public record Acl(List<Entry> entries) {
         return access.isSuper();
     }
 
-    /**
-     * Returns the ACL to store: validated, deduplicated, and with scheme {@code auth} expanded to the writer's
-     * identities.
-     */
+    /** Validates and deduplicates the ACL for storing, and expands scheme {@code auth} to the writer's identities. */
     Acl settled(Access writer) {
         Set<Entry> settled = new LinkedHashSet<>();
         for (Entry entry : entries) {

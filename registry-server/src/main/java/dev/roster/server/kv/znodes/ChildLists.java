@@ -22,7 +22,7 @@ final class ChildLists {
     /** The number of deleted children from which a list is cached. */
     static final int MIN_DELETED = 100;
 
-    /** Maximum number of lists, and most memory of each: 16 MiB together. */
+    /** Limits on the number of lists and the size of each: 16 MiB together. */
     private static final int MAX_LISTS = 128;
     private static final int MAX_LIST_BYTES = 128 * 1024;
 

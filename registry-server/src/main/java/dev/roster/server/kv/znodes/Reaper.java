@@ -47,9 +47,7 @@ public final class Reaper {
         this.clock = clock;
     }
 
-    /**
-     * Runs a blocking round if this member is the leader. The first scans all ephemeral znodes, later ones the history.
-     */
+    /** Runs a blocking round on the leader. The first scans all ephemeral znodes, later ones the history. */
     public void reapEphemerals(boolean leads) {
         Revision since = followed;
         followed = null;

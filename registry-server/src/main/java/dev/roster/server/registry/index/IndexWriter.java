@@ -30,10 +30,7 @@ import org.slf4j.LoggerFactory;
 /** Turns changes of keys into states of the index. For one thread at a time. */
 final class IndexWriter {
 
-    /**
-     * Maximum number of tombstones for removed services. Dropping one only makes a wait for an absent service return
-     * early.
-     */
+    /** Limit on tombstones of removed services. Dropping one only ends a wait for an absent service early. */
     static final int MAX_GONE = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(IndexWriter.class);

@@ -43,9 +43,7 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
 
     private static final int MAX_TARGETS = 20;
 
-    /**
-     * The version for entries without {@code allowedBy}. An entry's encoding must never change, because it is hashed.
-     */
+    /** The version for entries without {@code allowedBy}. Encodings are hashed, so they must never change. */
     private static final int WITHOUT_REASON = 1;
 
     private static final int VERSION = 2;
