@@ -2,7 +2,6 @@ package dev.roster.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.BindingError;
 import dev.roster.api.config.ConfigClient;
@@ -10,12 +9,15 @@ import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.client.StubServer.Answer;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,12 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ConfigReporterTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
-
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-31T12:00:00Z"));
     private final AtomicLong version = new AtomicLong(1);
     private final AtomicInteger asked = new AtomicInteger();
-    private final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1);
+    private final ManualScheduler scheduler = new ManualScheduler();
     private StubServer server;
     private RosterClient client;
 
@@ -55,8 +55,9 @@ class ConfigReporterTest {
             reporter.changed();
         }
 
-        await().atMost(SOON).until(() -> !server.asked().isEmpty());
+        scheduler.runDelayed();
 
+        assertThat(asked).hasValue(1);
         assertThat(server.asked()).singleElement().satisfies(one -> {
             assertThat(one.line()).isEqualTo("PUT /api/v1/namespaces/default/config-reports/orders-1");
             assertThat(one.body()).contains("\"fetchedVersion\":101", "\"message\":\"expected int\"",
@@ -67,16 +68,15 @@ class ConfigReporterTest {
     @Test
     void tellsTheSameAgainOnlyAfterAWhile() {
         ConfigReporter reporter = client.reportConfig("orders-1", this::reports);
-        reporter.changed();
-        await().atMost(SOON).until(() -> server.asked().size() == 1);
-
-        reporter.changed();
-        await().atMost(SOON).until(() -> asked.get() >= 2);
+        change(reporter);
+        change(reporter);
+        assertThat(asked).hasValue(2);
         assertThat(server.asked()).hasSize(1);
 
         now.updateAndGet(time -> time.plus(ConfigReporter.REPEAT));
-        reporter.changed();
-        await().atMost(SOON).until(() -> server.asked().size() == 2);
+        scheduler.runPeriodic();
+
+        assertThat(server.asked()).hasSize(2);
     }
 
     @Test
@@ -84,30 +84,26 @@ class ConfigReporterTest {
         server.next(Answer.problem(503, "overloaded", ", \"outcome\": \"not-done\""))
                 .next(Answer.problem(403, "forbidden", ""));
         ConfigReporter reporter = client.reportConfig("orders-1", this::reports);
-        reporter.changed();
-        await().atMost(SOON).until(() -> server.asked().size() == 1);
+        change(reporter);
+        assertThat(server.asked()).hasSize(1);
 
-        // The client leaves a server alone for a moment that has just answered so.
-        await().atMost(SOON).until(() -> {
-            reporter.changed();
-            return server.asked().size() == 2;
-        });
+        scheduler.runPeriodic();
+        assertThat(server.asked()).hasSize(2);
 
-        int before = asked.get();
-        reporter.changed();
-        await().atMost(SOON).until(() -> asked.get() > before);
+        scheduler.runPeriodic();
+        assertThat(asked).hasValue(3);
         assertThat(server.asked()).hasSize(2);
     }
 
     @Test
     void tellsAnotherMemberEverything() {
         ConfigReporter reporter = client.reportConfig("orders-1", this::reports);
-        reporter.changed();
-        await().atMost(SOON).until(() -> server.asked().size() == 1);
+        change(reporter);
 
         reporter.moved();
+        scheduler.runDelayed();
 
-        await().atMost(SOON).until(() -> server.asked().size() == 2);
+        assertThat(server.asked()).hasSize(2);
     }
 
     @Test
@@ -119,12 +115,12 @@ class ConfigReporterTest {
             }
             return reports();
         });
-        reporter.changed();
-        await().atMost(SOON).until(() -> calls.get() == 1);
+        change(reporter);
+        assertThat(server.asked()).isEmpty();
 
-        reporter.changed();
+        change(reporter);
 
-        await().atMost(SOON).until(() -> server.asked().size() == 1);
+        assertThat(server.asked()).hasSize(1);
     }
 
     @Test
@@ -147,10 +143,53 @@ class ConfigReporterTest {
                 .contains("\"client\":{\"instance\":\"orders-1\",\"labels\":{\"zone\":\"z1\"}}");
     }
 
+    private void change(ConfigReporter reporter) {
+        reporter.changed();
+        scheduler.runDelayed();
+    }
+
     private Map<String, DeliveryReportRequest> reports() {
         asked.incrementAndGet();
         return Map.of("default", new DeliveryReportRequest("orders", true,
                 List.of(new ItemDeliveryRequest("orders", version.get(), 0L,
                         List.of(new BindingError("orders.limit", "expected int"))))));
+    }
+
+    /**
+     * Unlike a real scheduler, runs delayed and periodic tasks only when the test says so, and on its thread. The first
+     * periodic report has a random delay, so with a real one it may add a request at any point of a test.
+     */
+    private static final class ManualScheduler extends ScheduledThreadPoolExecutor {
+        private final Queue<Runnable> delayed = new ConcurrentLinkedQueue<>();
+        private final Queue<Runnable> periodic = new ConcurrentLinkedQueue<>();
+
+        ManualScheduler() {
+            super(1);
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            if (delay == 0) {
+                return super.schedule(task, 0, unit);
+            }
+            delayed.add(task);
+            return super.schedule(task, 1, TimeUnit.DAYS);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+            periodic.add(task);
+            return super.schedule(task, 1, TimeUnit.DAYS);
+        }
+
+        void runDelayed() {
+            for (int left = delayed.size(); left > 0; left--) {
+                delayed.remove().run();
+            }
+        }
+
+        void runPeriodic() {
+            periodic.forEach(Runnable::run);
+        }
     }
 }
