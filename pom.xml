@@ -127,11 +127,14 @@
         <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
         <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
-        <!-- JUnit tags that Surefire and Failsafe select and leave out. The profiles long, named-test and named-it change them. -->
-        <roster.test.tags/>
-        <roster.test.excluded-tags>long</roster.test.excluded-tags>
-        <roster.it.tags/>
-        <roster.it.excluded-tags>long</roster.it.excluded-tags>
+        <!-- The tiers of tests (docs/internals/building.md#tiers). A profile switches each on; "off" is a tag that no test has. -->
+        <roster.tier.core>core</roster.tier.core>
+        <roster.tier.compat>off</roster.tier.compat>
+        <roster.tier.faults>off</roster.tier.faults>
+        <roster.tier.e2e>off</roster.tier.e2e>
+        <roster.tier.long>off</roster.tier.long>
+        <roster.it.tags>((${roster.tier.core} | ${roster.tier.compat} | ${roster.tier.faults} | ${roster.tier.e2e}) &amp; !long) | ${roster.tier.long}</roster.it.tags>
+        <roster.unit-tests.skip>${maven.test.skip}</roster.unit-tests.skip>
 
         <!-- Options that the server's JVM needs; tests and the launcher use the same file (docs/operating/jvm.md). -->
         <roster.jvm.options>"@${maven.multiModuleProjectDirectory}/registry-server/jvm.options"</roster.jvm.options>
@@ -603,7 +606,6 @@
                     <configuration>
                         <trimStackTrace>false</trimStackTrace>
                         <groups>${roster.it.tags}</groups>
-                        <excludedGroups>${roster.it.excluded-tags}</excludedGroups>
                         <systemPropertyVariables>
                             <!-- Servers that tests start are unpacked here once, and start in half the time. -->
                             <roster.server.unpack-to>${maven.multiModuleProjectDirectory}/registry-server/target/unpacked</roster.server.unpack-to>
@@ -823,8 +825,7 @@
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
-                    <groups>${roster.test.tags}</groups>
-                    <excludedGroups>${roster.test.excluded-tags}</excludedGroups>
+                    <skip>${roster.unit-tests.skip}</skip>
                 </configuration>
             </plugin>
 
@@ -927,29 +928,68 @@
                 <module>benchmarks/startup</module>
             </modules>
         </profile>
-        <!-- Only the tests with @Tag("long"), which other builds leave out. -->
+        <!-- Each of these runs its tier instead of core. They can be combined: -Pcompat,faults. -->
+        <profile>
+            <id>compat</id>
+            <properties>
+                <roster.tier.compat>compat</roster.tier.compat>
+                <roster.tier.core>off</roster.tier.core>
+                <roster.unit-tests.skip>true</roster.unit-tests.skip>
+            </properties>
+        </profile>
+        <profile>
+            <id>faults</id>
+            <properties>
+                <roster.tier.faults>faults</roster.tier.faults>
+                <roster.tier.core>off</roster.tier.core>
+                <roster.unit-tests.skip>true</roster.unit-tests.skip>
+            </properties>
+        </profile>
+        <profile>
+            <id>e2e</id>
+            <properties>
+                <roster.tier.e2e>e2e</roster.tier.e2e>
+                <roster.tier.core>off</roster.tier.core>
+                <roster.unit-tests.skip>true</roster.unit-tests.skip>
+            </properties>
+        </profile>
+        <!-- Also switches on the long variants of tests, and runs the matrices of other tiers in full. -->
         <profile>
             <id>long</id>
             <properties>
-                <roster.test.tags>long</roster.test.tags>
-                <roster.test.excluded-tags/>
-                <roster.it.tags>long</roster.it.tags>
-                <roster.it.excluded-tags/>
+                <roster.tier.long>long | matrix</roster.tier.long>
+                <roster.tier.core>off</roster.tier.core>
+                <roster.unit-tests.skip>true</roster.unit-tests.skip>
             </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-failsafe-plugin</artifactId>
+                            <configuration>
+                                <systemPropertyVariables>
+                                    <roster.matrix.wide>true</roster.matrix.wide>
+                                    <roster.agent.long>true</roster.agent.long>
+                                    <roster.alerts.long>true</roster.alerts.long>
+                                    <roster.backup.long>true</roster.backup.long>
+                                    <roster.datacenters.long>true</roster.datacenters.long>
+                                    <roster.packages.long>true</roster.packages.long>
+                                    <roster.render.long>true</roster.render.long>
+                                    <roster.etcd.checks>true</roster.etcd.checks>
+                                    <roster.quickstart.clone>true</roster.quickstart.clone>
+                                    <roster.locks.changes>9</roster.locks.changes>
+                                    <roster.zookeeper.kills>5</roster.zookeeper.kills>
+                                    <roster.nacos.lines>1.4,2.2,2.3,2.4,2.5,3.2</roster.nacos.lines>
+                                    <roster.soak.seconds>1800</roster.soak.seconds>
+                                </systemPropertyVariables>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
-        <!-- A test that -Dtest or -Dit.test names runs whatever its tag. These two come after long, so that they override it. -->
-        <profile>
-            <id>named-test</id>
-            <activation>
-                <property>
-                    <name>test</name>
-                </property>
-            </activation>
-            <properties>
-                <roster.test.tags/>
-                <roster.test.excluded-tags/>
-            </properties>
-        </profile>
+        <!-- A test that -Dit.test names runs whatever its tier. -->
         <profile>
             <id>named-it</id>
             <activation>
@@ -959,7 +999,6 @@
             </activation>
             <properties>
                 <roster.it.tags/>
-                <roster.it.excluded-tags/>
             </properties>
         </profile>
         <!-- An answer in minutes for a change in one feature of the server: its tests and the rules of packages, no others. -->

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Small real applications in JVMs of their own: with only the jars of their combination, on the oldest Java that is promised and on
  * that of the tests. Two of them, which differ in everything; all with {@code -Droster.matrix.wide=true}.
  */
+@Tag("compat")
+@Tag("matrix")
 class ClassPathMatrixIT {
     private static final int OLDEST = 17;
     private static final Path JVMS = Path.of("/usr/lib/jvm");

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
  * shortest life there is; {@code -Droster.renewal.ttl=PT5M -Droster.renewal.run=PT30M} makes a long run.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("e2e")
 class TokenRenewalIT {
 
     private static final Duration TTL = Duration.parse(System.getProperty("roster.renewal.ttl", "PT1M"));

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** What an application prints for each of the usual mistakes of its setup, with the real server. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("e2e")
 class WrongTurnsIT {
 
     private static final String ANSWER = "{\n\"secret\": \"rst_neverPrinted\", \"token\": {}}";

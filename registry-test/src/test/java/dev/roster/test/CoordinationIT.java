@@ -23,10 +23,12 @@ import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks of the client with the real server: that both mean the same by the API. */
+@Tag("e2e")
 class CoordinationIT {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Duration TTL = Duration.ofSeconds(3);

@@ -7,9 +7,11 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.client.RosterClient;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members, of which the leader dies: the client goes on. */
+@Tag("e2e")
 class RosterClusterIT {
 
     @Test

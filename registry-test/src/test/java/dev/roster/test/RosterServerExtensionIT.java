@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client against the real server: that both mean the same by the API. */
+@Tag("e2e")
 class RosterServerExtensionIT {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final InstanceRegistration REGISTRATION = new InstanceRegistration("127.0.0.1", 8081, null,

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ import org.springframework.core.io.DefaultResourceLoader;
  * The same configuration read three ways: by Spring Boot from files, by an application with the starter, and by the server's
  * effective view. They differ in nothing but what {@link #REASONS} says.
  */
+@Tag("compat")
 class ThreeReadingsIT {
     private static final Map<String, String> REASONS = Map.of(
             "profiles",

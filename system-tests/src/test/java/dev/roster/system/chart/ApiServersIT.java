@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @ResourceLock(KubernetesApi.RESOURCE)
+@Tag("long")
 class ApiServersIT {
 
     private static final JsonMapper JSON = JsonMapper.shared();

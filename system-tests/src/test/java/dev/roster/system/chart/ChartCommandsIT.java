@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The commands of the chart's pods, run directly against one server, each with what the chart gives to its pod. */
 @ResourceLock(KubernetesApi.RESOURCE)
+@Tag("e2e")
 class ChartCommandsIT {
 
     @TempDir

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @ResourceLock(KubernetesApi.RESOURCE)
 @Timeout(1800)
+@Tag("long")
 class ScalingIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

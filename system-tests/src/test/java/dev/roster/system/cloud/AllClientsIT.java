@@ -49,6 +49,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("compat")
+@Tag("matrix")
 class AllClientsIT {
 
     static final Duration PATIENCE = Duration.ofMinutes(4);

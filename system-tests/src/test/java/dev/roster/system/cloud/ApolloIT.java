@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real apollo-client, in a process of its own. */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("compat")
 class ApolloIT {
 
     private static final String ITEMS = "/namespaces/default/configs/";

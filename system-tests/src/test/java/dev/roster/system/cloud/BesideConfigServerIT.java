@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ import tools.jackson.databind.node.ObjectNode;
 @ExtendWith(SharedRoster.Resolver.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("compat")
 class BesideConfigServerIT {
     private static final Path FILES = Path.of("src/test/resources/dev/roster/system/cloud/config/repository");
     private static final List<String> SEARCH_PATHS = List.of("{application}", "team-*", "env/{profile}");

@@ -14,12 +14,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same requests go to the real Eureka server and to Roster. The answers are equal, but for {@link Difference}. */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("compat")
 class BesideEurekaIT {
 
     private static final String ORDERS = "apps/BESIDE-ORDERS";

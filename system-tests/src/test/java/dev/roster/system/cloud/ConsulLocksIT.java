@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Isolated
 @EnabledIfSystemProperty(named = "roster.locks.changes", matches = "\\d+")
+@Tag("long")
 class ConsulLocksIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

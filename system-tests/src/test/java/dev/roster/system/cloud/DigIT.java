@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Asks by {@code dig} for what was registered by Consul's catalog. {@code -Droster.dns.instances=1000} makes the large service larger. */
 @ExtendWith(SharedRoster.Resolver.class)
+@Tag("compat")
 class DigIT {
 
     private static final int INSTANCES = Integer.getInteger("roster.dns.instances", 80);

@@ -2,6 +2,7 @@ package dev.roster.system.cloud;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated
 @EnabledIfSystemProperty(named = "roster.nacos.lines", matches = ".+")
+@Tag("long")
 class NacosLinesIT {
 
     @Test

@@ -15,10 +15,12 @@ import java.time.Duration;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What foreign clients stored at data version 4 opens for ever. The backup stays as it is; a later version gets its own. */
+@Tag("compat")
 class StoredOriginsIT {
 
     private static final String SESSION = "89c57403-7b46-8212-ff78-741b6e58b40d";

@@ -6,6 +6,7 @@ import dev.roster.test.RosterProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** ZooKeeper's sessions over as many killed leaders as {@code -Droster.zookeeper.kills} says. */
 @Isolated
 @EnabledIfSystemProperty(named = "roster.zookeeper.kills", matches = "[1-9][0-9]*")
+@Tag("long")
 class ZooKeeperSessionsIT {
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Droster.crash.seed=…}.
  */
 @Isolated
+@Tag("faults")
 class CrashIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.crash.rounds", 1);

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Watches the system calls of the servers: between the moment at which a write is sent and that at which it is acknowledged,
  * the log is synced to disk, on a majority of the members. Fails when one of the guards in {@code store.raft} is taken away.
  */
+@Tag("faults")
 class SyncTraceIT {
 
     private static final int WRITES = 20;

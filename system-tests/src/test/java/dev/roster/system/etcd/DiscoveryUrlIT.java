@@ -32,6 +32,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 
 /** Members that find each other at a real etcd, and at another Roster. */
 @BesideEtcd
+@Tag("compat")
 class DiscoveryUrlIT {
     @TempDir
     Path directory;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The commands of {@code etcdctl} for users, roles, members and upkeep, beside an etcd of its own whose authentication is on. */
 @BesideEtcd
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("compat")
 class EtcdctlAdminIT {
 
     private static final String AS_ROOT = " --user=root:secret";

@@ -3,12 +3,14 @@ package dev.roster.system.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The load tests of {@code etcdctl}. They take over a minute and need a quiet machine: {@code -Droster.etcd.checks=true}. */
 @BesideEtcd
 @EnabledIfSystemProperty(named = "roster.etcd.checks", matches = "true")
+@Tag("long")
 class EtcdctlChecksIT {
 
     @Test

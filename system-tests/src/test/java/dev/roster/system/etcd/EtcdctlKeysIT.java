@@ -3,10 +3,12 @@ package dev.roster.system.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands of {@code etcdctl} that write, read and follow keys. */
 @BesideEtcd
+@Tag("compat")
 class EtcdctlKeysIT {
 
     @Test

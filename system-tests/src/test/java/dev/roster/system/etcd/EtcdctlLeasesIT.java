@@ -3,10 +3,12 @@ package dev.roster.system.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands of {@code etcdctl} for leases, and for the locks and elections that it builds from them. */
 @BesideEtcd
+@Tag("compat")
 class EtcdctlLeasesIT {
 
     @Test

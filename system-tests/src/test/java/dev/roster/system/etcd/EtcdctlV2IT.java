@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every command of {@code ETCDCTL_API=2 etcdctl}. */
 @BesideEtcd
+@Tag("compat")
 class EtcdctlV2IT {
 
     private final SideBySide both;

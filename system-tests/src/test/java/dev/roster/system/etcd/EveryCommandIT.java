@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No command that {@code etcdctl help} lists for version 3 is without a test. */
 @BesideEtcd
+@Tag("compat")
 class EveryCommandIT {
 
     private static final Path SOURCES = Path.of("src/test/java/dev/roster/system/etcd");

@@ -12,12 +12,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The JSON gateway below {@code /v3}, as curl uses it. Answers are compared letter by letter. */
 @BesideEtcd
+@Tag("compat")
 class GatewayIT {
 
     private static final Pattern BYTES = Pattern.compile("<([^>]*)>");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.Role;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users of curl see of version 2, beyond {@link RandomV2IT}. */
 @BesideEtcd
+@Tag("compat")
 class HttpV2IT {
 
     @Test

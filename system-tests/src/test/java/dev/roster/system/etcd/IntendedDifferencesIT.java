@@ -7,12 +7,14 @@ import com.google.protobuf.TextFormat;
 import dev.roster.etcd.TxnRequest;
 import dev.roster.etcd.TxnResponse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests about keys that Roster answers otherwise than etcd 3.4, with both answers. The reasons are in docs/reference/etcd.md. */
 @BesideEtcd
+@Tag("compat")
 class IntendedDifferencesIT {
 
     @Test

@@ -17,6 +17,7 @@ import dev.roster.etcd.TxnResponse;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Droster.etcd.operations=10000 -Droster.etcd.sequences=10 -Droster.etcd.seed=100}.
  */
 @BesideEtcd
+@Tag("compat")
 class RandomSequenceIT {
 
     private static final int OPERATIONS = Integer.getInteger("roster.etcd.operations", 3000);

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /** A random sequence of requests of version 2. {@code -Droster.etcd.operations} sets its length, {@code -Droster.etcd.seed} chooses another. */
 @BesideEtcd
+@Tag("compat")
 class RandomV2IT {
 
     private static final int OPERATIONS = Integer.getInteger("roster.etcd.operations", 1500);

@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code etcdctl snapshot save} wrote at data version 3 opens for ever. The file stays as it is; a later version gets its own. */
+@Tag("compat")
 class StoredKeysIT {
 
     private static final String ADMIN = "operator:correct-horse-battery";

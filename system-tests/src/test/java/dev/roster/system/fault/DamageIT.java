@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * start, and then takes its state from the others. {@code -Droster.fault.damages} says how often each kind of file is.
  */
 @Isolated
+@Tag("faults")
 class DamageIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.fault.damages", 1);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * names some of {@link Fault} to bring only these.
  */
 @Isolated
+@Tag("faults")
 class FaultsIT {
 
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("roster.fault.seconds", 20));

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Droster.fault.rounds} says how often.
  */
 @Isolated
+@Tag("faults")
 class MemberKillsIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.fault.rounds", 3);

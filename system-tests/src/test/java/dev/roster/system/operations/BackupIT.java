@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The state of a server in a file, and back: into an empty directory, a cluster, and a server that runs. Each test leaves the server
  * as it was when the backup was made.
  */
+@Tag("faults")
 class BackupIT {
 
     private static final InstanceRegistration INSTANCE = new InstanceRegistration("127.0.0.1", 8081, false,

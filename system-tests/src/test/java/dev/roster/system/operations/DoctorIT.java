@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code doctor} says when the causes are real. It prints that, word for word. */
+@Tag("e2e")
 class DoctorIT {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
 

@@ -12,12 +12,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Collectors of logs drop or mangle a line that is not JSON. Both streams of the process are read, from its start to its end. */
+@Tag("e2e")
 class JsonLogsIT {
     private static final String FORMAT = "logging.structured.format.console";
 

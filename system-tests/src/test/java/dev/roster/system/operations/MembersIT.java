@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What an operator learns of members that die, and what callers notice of one that is removed: nothing. */
+@Tag("faults")
 class MembersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

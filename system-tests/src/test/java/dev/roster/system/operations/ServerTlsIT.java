@@ -34,6 +34,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
  * A server whose certificate is from an authority that the JDK does not know, names {@code localhost} and not the address that it
  * listens on, who wants certificates of its callers, and has another certificate on the port for Actuator; and one with a key store in an SSL bundle, that has signed itself.
  */
+@Tag("e2e")
 class ServerTlsIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

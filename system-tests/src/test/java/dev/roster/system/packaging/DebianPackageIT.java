@@ -7,12 +7,14 @@ import dev.roster.system.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The .deb, by Debian's own tools. */
 @EnabledIfSystemProperty(named = Program.LONG, matches = "true")
+@Tag("long")
 class DebianPackageIT {
 
     @TempDir

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The file system of the image, without an engine: the commands of the Dockerfile run in it as the image's user, and see nothing else. */
 @EnabledIfSystemProperty(named = Program.LONG, matches = "true")
+@Tag("long")
 class ImageRootIT {
 
     @TempDir

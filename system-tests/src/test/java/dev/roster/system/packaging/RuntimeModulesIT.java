@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new library may need a module that the run time of the packages lacks, and would say so only when somebody uses it. */
+@Tag("e2e")
 class RuntimeModulesIT {
     private static final List<String> BEGINNINGS = List.of("java", "jdk", "sun.", "sun/", "com.sun", "com/sun",
             "org/w3c", "org/xml", "org/ietf");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * as well. {@code -Droster.released.record=true} first has the {@linkplain ReleasedServer#selected() selected} servers
  * say what they answer.
  */
+@Tag("core")
 class ReleasedDataIT {
 
     /** Entries of the audit log that the samples have. */

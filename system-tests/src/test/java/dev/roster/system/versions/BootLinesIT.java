@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A real application on each line of Spring Boot, with the jars that Maven resolves for it in {@code boot-lines}, and the real
  * server. One for each line; servlet and reactive on both Javas with {@code -Droster.matrix.wide=true}.
  */
+@Tag("compat")
+@Tag("matrix")
 class BootLinesIT {
 
     private static final Path LINES = Path.of("boot-lines");

@@ -14,6 +14,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each program runs against ZooKeeper's own server, in this JVM, and against Roster. */
 @ExtendWith(SharedRoster.Resolver.class)
 @Timeout(2 * Clients.PATIENCE_SECONDS)
+@Tag("core")
 class CuratorIT {
 
     private static SharedRoster roster;
