@@ -317,6 +317,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void jobsKnowNoFeatureAndOnlyConfigurationsKnowJobs() {
+        check(classes().that().resideInAPackage(in("job")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("job"), in("store"), in("security"), "io.micrometer.core.."))
+                .because("scheduling is the same whatever is scheduled"));
+        check(noClasses().that().resideOutsideOfPackages(in("job"), in("boot")).and()
+                .haveSimpleNameNotEndingWith("Configuration").should().dependOnClassesThat().resideInAPackage(in("job"))
+                .because("a feature offers a method, which its tests call without threads"));
+    }
+
+    @Test
     void onlyIdentityKnowsHowOthersVouchForPeople() {
         check(classes().that().resideInAPackage(in("identity")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("identity"), in("security"), in("argument"), "com.nimbusds..",

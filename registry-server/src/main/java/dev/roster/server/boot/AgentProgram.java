@@ -14,6 +14,9 @@ import dev.roster.server.agent.services.Defaults;
 import dev.roster.server.agent.services.DefinitionFolder;
 import dev.roster.server.agent.services.Registrations;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
+import dev.roster.server.job.JobScheduler;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.dns.DnsClientLimits;
 import dev.roster.server.protocol.dns.Forwarders;
@@ -43,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -95,6 +99,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
 
     /** The one that was started last comes first. Guarded by this. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final List<Job> jobs = new ArrayList<>();
 
     AgentProgram(AgentProperties properties, Environment environment) {
         this.properties = properties;
@@ -147,6 +152,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         if (properties.services() != null || properties.dockerSocket() != null) {
             register(host);
         }
+        start(new JobScheduler(jobs, () -> false, JobExecutor.platformThreads(), clock, meters))
+                .start(Job.Shutdown.AWAIT);
         log.info("The agent serves http://{} for the servers {}",
                 NetUtil.toSocketAddressString(properties.address().getHostAddress(), port),
                 properties.servers());
@@ -161,8 +168,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
             Listener listener = start(
                     new Listener(new InetSocketAddress(properties.address(), properties.port()), relay, this::troubles,
                             meters::scrape, task -> threads.newThread(task).start()));
-            start(new Ticker("agent-cache", cache::flush, Duration.ofSeconds(2)));
-            start(new Ticker("agent-tokens", callers::check, Duration.ofSeconds(1)));
+            jobs.add(Job.every("agent-cache", Duration.ofSeconds(2), cache::flush));
+            jobs.add(Job.every("agent-tokens", Duration.ofSeconds(1), callers::check));
             return listener.port();
         } catch (IOException e) {
             throw cannotListen("roster.agent.port", properties.port(), e);
@@ -191,10 +198,10 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         } catch (IOException | IllegalArgumentException e) {
             throw cannotListen("roster.protocol.dns.port", dns.port(), e);
         }
-        start(new Ticker("agent-dns", () -> {
+        jobs.add(Job.every("agent-dns", ServiceMirror.LOOK_EVERY, () -> {
             connections.relieve();
             mirror.look();
-        }, ServiceMirror.LOOK_EVERY));
+        }));
         log.info("The agent answers DNS on port {}", ports.url(Protocol.DNS).orElseThrow().getPort());
     }
 
@@ -223,7 +230,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
             DefinitionFolder folder = new DefinitionFolder(AgentEnvironment.folder("services", services), defaults,
                     registrations);
             watched.add(folder);
-            start(new Ticker("agent-services", folder::look, DefinitionFolder.LOOK_EVERY));
+            jobs.add(Job.every("agent-services", DefinitionFolder.LOOK_EVERY, folder::look));
         }
         String socket = properties.dockerSocket();
         if (socket != null) {

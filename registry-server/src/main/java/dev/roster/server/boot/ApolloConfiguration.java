@@ -9,6 +9,7 @@ import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.ClientUrls;
 import dev.roster.server.protocol.Protocol;
@@ -38,8 +39,8 @@ class ApolloConfiguration {
     }
 
     @Bean
-    Ticker apolloClientUrlTicker(ClientUrls apolloClientUrls) {
-        return new Ticker("apollo-client-urls", apolloClientUrls::refresh, Duration.ofSeconds(2));
+    Job apolloClientUrlJob(ClientUrls apolloClientUrls) {
+        return Job.every("apollo-client-urls", Duration.ofSeconds(2), apolloClientUrls::refresh);
     }
 
     @Bean

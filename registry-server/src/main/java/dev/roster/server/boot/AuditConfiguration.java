@@ -3,7 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.audit.sink.AuditFile;
 import dev.roster.server.audit.sink.SyslogSender;
-import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.audit.AuditQueue;
 import dev.roster.server.security.audit.AuditSealer;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
@@ -29,6 +29,7 @@ import org.springframework.context.annotation.Configuration;
 /** The audit log as the cluster keeps it. */
 @Configuration(proxyBeanMethods = false)
 class AuditConfiguration {
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Bean
     AuditWriter auditWriter(RosterProperties properties, InstantSource clock, SecureRandom random,
@@ -42,11 +43,11 @@ class AuditConfiguration {
     }
 
     @Bean
-    AuditSealer auditSealer(Store store, AuditWriter writer, RosterProperties properties, ClusterView cluster,
+    AuditSealer auditSealer(Store store, AuditWriter writer, RosterProperties properties,
             InstantSource clock, MeterRegistry meters) {
         RosterProperties.Audit audit = properties.audit();
         return new AuditSealer(store, writer, new AuditPolicy(audit.maxEntries(), audit.maxAge()),
-                () -> cluster.state().isLedByMember(), clock, meters);
+                clock, meters);
     }
 
     /** Closed after everything that has something to tell. */
@@ -96,12 +97,15 @@ class AuditConfiguration {
         return new AuditTrail(store);
     }
 
-    /** Stores what waits when the server stops, too, after everything else that has something to tell. */
+    /** At shutdown it stores the entries that other jobs have queued while stopping. */
     @Bean
-    Ticker auditTicker(AuditQueue queue, AuditSealer sealer, Store store) {
-        return new Ticker("audit", () -> {
-            queue.flush(store);
-            sealer.round();
-        }, Duration.ofMillis(500), () -> queue.flush(store), -1);
+    Job auditFlushJob(AuditQueue queue, Store store) {
+        Runnable flush = () -> queue.flush(store);
+        return Job.every("audit-flush", PAUSE, flush).atStop(flush).shutdown(Job.Shutdown.AWAIT_LAST);
+    }
+
+    @Bean
+    Job auditSealJob(AuditSealer sealer) {
+        return Job.every("audit-seal", PAUSE, sealer::round).leaderOnly();
     }
 }

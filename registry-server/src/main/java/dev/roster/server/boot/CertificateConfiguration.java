@@ -1,14 +1,17 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.job.Job;
 import dev.roster.server.trust.ServerCertificate;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementServerProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jetty.JettyWebServer;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -66,10 +69,15 @@ class CertificateConfiguration {
     }
 
     @Bean
-    Ticker certificateTicker(ServerCertificate serverCertificate, ServerCertificate managementCertificate) {
-        return new Ticker("certificate-ticker", () -> {
+    @Nullable
+    Job certificateJob(ServerCertificate serverCertificate, ServerCertificate managementCertificate,
+            ServerProperties server, ManagementServerProperties management) {
+        if (server.getSsl() == null && management.getSsl() == null) {
+            return null;
+        }
+        return Job.every("certificate-reload", Duration.ofSeconds(10), () -> {
             serverCertificate.look();
             managementCertificate.look();
-        }, Duration.ofSeconds(10));
+        });
     }
 }

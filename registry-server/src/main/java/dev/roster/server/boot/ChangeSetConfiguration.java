@@ -6,6 +6,7 @@ import dev.roster.server.config.changeset.ChangeSetReviews;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ScheduledPublications;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.Store;
@@ -35,9 +36,9 @@ class ChangeSetConfiguration {
     }
 
     @Bean
-    Ticker publicationTicker(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
+    Job publicationJob(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
             MeterRegistry meters) {
         ScheduledPublications publications = new ScheduledPublications(publisher, authors, audit, meters);
-        return new Ticker("scheduled-publications", publications::round, Duration.ofSeconds(1));
+        return Job.every("scheduled-publications", Duration.ofSeconds(1), publications::round);
     }
 }

@@ -2,7 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.job.Job;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
@@ -58,7 +58,7 @@ class ConsulCatalogConfiguration {
     /** Only the leader applies its folder, so members whose files differ for a while do not undo each other's work. */
     @Bean
     @Nullable
-    Ticker consulDefinitionTicker(ConsulCatalog catalog, ProtocolProperties protocols, ClusterView cluster,
+    Job consulDefinitionJob(ConsulCatalog catalog, ProtocolProperties protocols, ClusterView cluster,
             RestoreSeed seed) {
         Path path = protocols.consul().definitions();
         if (path == null) {
@@ -71,11 +71,7 @@ class ConsulCatalogConfiguration {
             throw new StartRefusedException("Consul's service definitions cannot be read: " + e.getMessage(),
                     "Correct that, or change roster.protocol.consul.definitions.");
         }
-        return new Ticker("consul-definition-ticker", () -> {
-            ClusterState state = cluster.state();
-            if (state.isLedByMember() && state.isReady() && seed.isSettled()) {
-                folder.apply();
-            }
-        }, Duration.ofSeconds(5));
+        return Job.every("consul-definitions", Duration.ofSeconds(5), folder::apply).leaderOnly()
+                .onlyIf(() -> cluster.state().isReady() && seed.isSettled());
     }
 }

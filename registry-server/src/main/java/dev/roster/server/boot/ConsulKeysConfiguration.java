@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
@@ -58,22 +59,18 @@ class ConsulKeysConfiguration {
 
     /** A member without the protocol knows no checks, and ends no session because of them. */
     @Bean
-    Ticker consulSessionTicker(Store store, EntrySessions sessions, Optional<NodeChecks> checks, ClusterView cluster,
+    Job consulSessionJob(Store store, EntrySessions sessions, Optional<NodeChecks> checks,
             MeterRegistry meters) {
         SessionReaper reaper = new SessionReaper(store, sessions,
                 (node, check) -> checks.isEmpty() || checks.get().isHealthy(node, check), Thread::startVirtualThread,
                 meters);
-        return new Ticker("consul-sessions", () -> reaper.reap(cluster.state().isLedByMember()),
-                Duration.ofMillis(200));
+        return Job.every("consul-sessions", Duration.ofMillis(200), reaper::reap).leaderOnly()
+                .whenSkipped(reaper::reset);
     }
 
     @Bean
-    Ticker tombstoneTicker(Entries entries, ClusterView cluster) {
-        return new Ticker("consul-tombstones", () -> {
-            if (cluster.state().isLedByMember()) {
-                entries.mergeTombstones();
-            }
-        }, Duration.ofSeconds(5));
+    Job tombstoneJob(Entries entries) {
+        return Job.every("consul-tombstones", Duration.ofSeconds(5), entries::mergeTombstones).leaderOnly();
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.delivery.DeliveryReports;
@@ -10,6 +9,7 @@ import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.SharedReports;
 import dev.roster.server.config.gray.GrayDriver;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -49,8 +49,8 @@ class DeliveryConfiguration {
     }
 
     @Bean
-    Ticker reportTicker(SharedReports reports) {
-        return new Ticker("report-ticker", reports::tick, ROUND);
+    Job reportJob(SharedReports reports) {
+        return Job.every("delivery-reports", ROUND, reports::tick);
     }
 
     @Bean
@@ -60,17 +60,13 @@ class DeliveryConfiguration {
     }
 
     @Bean
-    GrayDriver grayDriver(GrayReleases releases, DeliveryReports reports, ClusterView cluster, InstantSource clock,
+    GrayDriver grayDriver(GrayReleases releases, DeliveryReports reports, InstantSource clock,
             AuditLog audit, MeterRegistry meters) {
-        return new GrayDriver(releases, reports, () -> leads(cluster.state()), clock, audit, meters);
+        return new GrayDriver(releases, reports, clock, audit, meters);
     }
 
     @Bean
-    Ticker grayTicker(GrayDriver driver) {
-        return new Ticker("gray-ticker", driver::round, ROUND);
-    }
-
-    private static boolean leads(ClusterState state) {
-        return state.member().equals(state.leader());
+    Job grayJob(GrayDriver driver) {
+        return Job.every("gray-releases", ROUND, driver::round).leaderOnly().whenSkipped(driver::reset);
     }
 }

@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.MasterKey;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.DeploymentProperties;
@@ -30,21 +31,19 @@ class DeploymentConfiguration {
     /** A master key of its own is retired only when others come: until then an earlier release, which knows no other, can go on. */
     @Bean
     @ConditionalOnBooleanProperty("roster.cluster.joins-by-itself")
-    Ticker deploymentTicker(RosterProperties properties, DataDirectory data, ClusterView cluster,
+    Job deploymentJob(RosterProperties properties, DataDirectory data, ClusterView cluster,
             MemberRejoin readmission, KeyRotation rotation, AuditLog audit) {
         MemberChangeAudit changes = new MemberChangeAudit(audit);
         Set<String> own = MasterKeys.madeAlone(properties, data.path()).stream().map(MasterKey::id)
                 .collect(Collectors.toSet());
         AtomicBoolean retired = new AtomicBoolean(own.isEmpty());
-        return new Ticker("deployment", () -> {
+        return Job.every("deployment", Duration.ofSeconds(1), () -> {
             ClusterView.ClusterState state = cluster.state();
-            if (state.isReady()) {
-                readmission.takesPart();
-                changes.look(state);
-                if (!retired.get() && state.members().size() > 1) {
-                    retired.set(rotation.retire(own));
-                }
+            readmission.takesPart();
+            changes.look(state);
+            if (!retired.get() && state.members().size() > 1) {
+                retired.set(rotation.retire(own));
             }
-        }, Duration.ofSeconds(1));
+        }).onlyIf(() -> cluster.state().isReady());
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
@@ -47,8 +48,8 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    Ticker etcdClientUrlTicker(ClientUrls etcdClientUrls) {
-        return new Ticker("etcd-client-urls", etcdClientUrls::refresh, Duration.ofSeconds(2));
+    Job etcdClientUrlJob(ClientUrls etcdClientUrls) {
+        return Job.every("etcd-client-urls", Duration.ofSeconds(2), etcdClientUrls::refresh);
     }
 
     @Bean

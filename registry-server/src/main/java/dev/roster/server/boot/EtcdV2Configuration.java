@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -32,8 +33,8 @@ class EtcdV2Configuration {
     }
 
     @Bean
-    Ticker etcdV2LeaderTicker(EtcdV2 edge) {
-        return new Ticker("etcd-v2-leader", edge::noteLeader, Duration.ofSeconds(1));
+    Job etcdV2LeaderJob(EtcdV2 edge) {
+        return Job.every("etcd-v2-leader", Duration.ofSeconds(1), edge::noteLeader);
     }
 
     @Bean

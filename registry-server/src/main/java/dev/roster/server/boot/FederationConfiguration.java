@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.boot.JobConfiguration.JobList;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.changeset.ChangeSets;
@@ -14,6 +15,7 @@ import dev.roster.server.federation.LinkWatch;
 import dev.roster.server.federation.Promotion;
 import dev.roster.server.federation.Remote;
 import dev.roster.server.federation.Topology;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.FederationProperties;
@@ -28,6 +30,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -74,53 +78,41 @@ class FederationConfiguration {
         return new FederationReport(store, topology, links, meters);
     }
 
-    /** Without settings, too, two loops run: the leader removes what earlier settings have left in the store. */
+    /** Without settings, too, two jobs run: the leader removes what earlier settings have left in the store. */
     @Bean
-    Loops federationLoops(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
+    JobList federationJobs(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
             LastContacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
             SecureRandom random) {
-        BooleanSupplier writes = () -> !DataVersion.FEDERATION.isAfter(store.dataVersion()) && leads(cluster.state());
+        BooleanSupplier canWrite = () -> !DataVersion.FEDERATION.isAfter(store.dataVersion())
+                && cluster.state().caughtUp();
         Lock turn = new ReentrantLock(true);
-        Loops loops = new Loops(PAUSE);
-        loops.add("federation-links", () -> {
-            ClusterView.ClusterState state = cluster.state();
-            if (state.caughtUp()) {
-                links.round(leads(state));
-            }
+        List<Job> jobs = new ArrayList<>();
+        jobs.add(Job.loop("federation-links", PAUSE, () -> {
+            links.round(cluster.state().isLedByMember());
             return false;
-        });
+        }).onlyIf(() -> cluster.state().caughtUp()));
         Failover failover = new Failover(store, turn, topology, clock);
-        loops.add("federation-failover", () -> {
-            if (!writes.getAsBoolean()) {
-                failover.rest();
-                return false;
-            }
+        jobs.add(Job.loop("federation-failover", PAUSE, () -> {
             if (!failover.round()) {
                 failover.awaitChange(PAUSE);
             }
             return true;
-        });
+        }).leaderOnly().onlyIf(canWrite).whenSkipped(failover::rest));
         for (int i = 0; i < topology.follows().size(); i++) {
             Topology.Source source = topology.follows().get(i);
             Link link = new Link(store, random::nextLong, turn, Objects.requireNonNull(topology.name()), source,
                     remote(properties.follows().get(i), topology.brokenAfter().dividedBy(2)), contacts);
-            loops.add("federation-link-" + source.name(), () -> writes.getAsBoolean() && link.round());
+            jobs.add(Job.loop("federation-link-" + source.name(), PAUSE, link::round).leaderOnly().onlyIf(canWrite));
             for (NamespaceName namespace : source.configs().keySet()) {
                 Promotion promotion = new Promotion(store, sets, audit, clock, source, namespace);
                 // Always with a pause: a burst of publications makes one new number of the change set, not many.
-                loops.add("federation-promotion-" + source.name() + "/" + namespace, () -> {
-                    if (writes.getAsBoolean()) {
-                        promotion.round();
-                    }
+                jobs.add(Job.loop("federation-promotion-" + source.name() + "/" + namespace, PAUSE, () -> {
+                    promotion.round();
                     return false;
-                });
+                }).leaderOnly().onlyIf(canWrite));
             }
         }
-        return loops;
-    }
-
-    private static boolean leads(ClusterView.ClusterState state) {
-        return state.isLedByMember() && state.caughtUp();
+        return new JobList(jobs);
     }
 
     /** @param timeout leaves the time to try a second address before the link counts as broken */

@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
@@ -37,14 +38,14 @@ class ForeignRegistryConfiguration {
     }
 
     @Bean
-    Ticker registryIndexTicker(RegistryIndexes indexes) {
-        return new Ticker("registry-index-ticker", indexes::refresh, PAUSE);
+    Job registryIndexJob(RegistryIndexes indexes) {
+        return Job.every("registry-index", PAUSE, indexes::refresh);
     }
 
     @Bean
     @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.NACOS})
-    Ticker earlyAgreementTicker(Store store, ClusterView cluster) {
-        return new Ticker("early-agreement-ticker", new EarlyVersionAgreement(store, () -> cluster.state().isReady()),
-                PAUSE);
+    Job earlyAgreementJob(Store store, ClusterView cluster) {
+        return Job.every("data-version-agreement", PAUSE,
+                new EarlyVersionAgreement(store, () -> cluster.state().isReady()));
     }
 }

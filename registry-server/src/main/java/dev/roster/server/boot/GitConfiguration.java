@@ -14,6 +14,7 @@ import dev.roster.server.config.git.Repositories;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.job.Job;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -86,10 +87,10 @@ class GitConfiguration {
     }
 
     @Bean
-    Ticker gitTicker(Store store, GitAccess access, GitFetcher fetcher, ClusterView cluster, InstantSource clock,
+    Job gitJob(Store store, GitAccess access, GitFetcher fetcher, ClusterView cluster, InstantSource clock,
             GitMetrics metrics) {
         GitPoller poller = new GitPoller(store, access, fetcher, () -> cluster.state().isLedByMember(),
                 fetch -> Thread.ofPlatform().daemon().name("git-fetch").start(fetch), clock, metrics);
-        return new Ticker("git-poller", poller::round, Duration.ofMillis(500));
+        return Job.every("git-poller", Duration.ofMillis(500), poller::round);
     }
 }

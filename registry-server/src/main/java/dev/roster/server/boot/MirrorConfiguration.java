@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.curator.DiscoveryMirror;
 import dev.roster.server.curator.DiscoveryRoots;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.znodes.Znodes;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.settings.ProtocolProperties;
@@ -26,11 +26,10 @@ class MirrorConfiguration {
     }
 
     @Bean
-    Ticker discoveryMirrorTicker(Store store, Znodes znodes, DiscoveryRoots roots, ServiceCatalog catalog,
-            ClusterView cluster,
+    Job discoveryMirrorJob(Store store, Znodes znodes, DiscoveryRoots roots, ServiceCatalog catalog,
             @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
         DiscoveryMirror mirror = new DiscoveryMirror(store, znodes, roots, catalog, executor, meters);
-        return new Ticker("discovery-mirror", () -> mirror.reconcile(cluster.state().isLedByMember()),
-                Duration.ofMillis(200));
+        return Job.every("discovery-mirror", Duration.ofMillis(200), mirror::reconcile).leaderOnly()
+                .whenSkipped(mirror::reset);
     }
 }

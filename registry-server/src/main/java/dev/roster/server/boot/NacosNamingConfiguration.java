@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.feed.Namespaces;
+import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
@@ -61,11 +62,11 @@ class NacosNamingConfiguration {
     }
 
     @Bean
-    Ticker nacosNamingTicker(Registrants registrants, UdpSubscribers subscribers) {
-        return new Ticker("nacos-naming-ticker", () -> {
+    Job nacosNamingJob(Registrants registrants, UdpSubscribers subscribers) {
+        return Job.every("nacos-naming", PAUSE, () -> {
             subscribers.sweep();
             registrants.renew();
-        }, PAUSE);
+        });
     }
 
     @Bean

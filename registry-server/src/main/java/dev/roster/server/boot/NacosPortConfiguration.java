@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -43,9 +44,9 @@ class NacosPortConfiguration {
     }
 
     @Bean
-    Ticker nacosIsolationTicker(GrpcServices grpc, ClusterView cluster) {
+    Job nacosIsolationJob(GrpcServices grpc, ClusterView cluster) {
         Isolation isolation = new Isolation(() -> cluster.state().isReady(), grpc::resetAll);
-        return new Ticker("nacos-isolation-ticker", isolation::tick, Duration.ofSeconds(1));
+        return Job.every("nacos-isolation", Duration.ofSeconds(1), isolation::tick);
     }
 
     @Bean

@@ -2,7 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.etcd2.NodeTree;
@@ -30,10 +30,8 @@ class NodeTreeConfiguration {
     }
 
     @Bean
-    Ticker nodeExpiryTicker(NodeTree tree, ClusterView cluster) {
-        return new Ticker("node-expiry", () -> {
-            ClusterState state = cluster.state();
-            tree.expire(state.isLedByMember(), state.term());
-        }, Duration.ofMillis(200));
+    Job nodeExpiryJob(NodeTree tree, ClusterView cluster) {
+        return Job.every("etcd-v2-expiry", Duration.ofMillis(200), () -> tree.expire(cluster.state().term()))
+                .leaderOnly().whenSkipped(tree::resetExpiry);
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.job.Job;
 import dev.roster.server.notification.NotificationMetrics;
 import dev.roster.server.notification.Notifier;
 import dev.roster.server.settings.NotificationProperties;
@@ -41,7 +42,7 @@ class NotificationConfiguration {
 
     @Bean
     @Nullable
-    Ticker notificationTicker(Optional<Notifier> notifier) {
-        return notifier.map(present -> new Ticker("notifications", present::round, ROUND)).orElse(null);
+    Job notificationJob(Optional<Notifier> notifier) {
+        return notifier.map(present -> Job.every("notifications", ROUND, present::round)).orElse(null);
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.job.Job;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.CallerCache;
@@ -73,8 +74,8 @@ class ProtocolConfiguration {
 
     /** Stops before the tasks that store the audit log. */
     @Bean
-    Ticker protocolAuditTicker(ProtocolAudit audit) {
-        return new Ticker("protocol-audit", audit::sumUp, Duration.ofMinutes(1), audit::sumUp, 1);
+    Job protocolAuditJob(ProtocolAudit audit) {
+        return Job.every("protocol-audit", Duration.ofMinutes(1), audit::sumUp).atStop(audit::sumUp);
     }
 
     @Bean
@@ -93,8 +94,8 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Ticker gateTicker(CallPipelines gates) {
-        return new Ticker("gate-ticker", gates::review, Duration.ofSeconds(1));
+    Job gateJob(CallPipelines gates) {
+        return Job.every("protocol-streams", Duration.ofSeconds(1), gates::review);
     }
 
     @Bean
@@ -104,8 +105,8 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Ticker connectionTicker(Connections connections) {
-        return new Ticker("connection-ticker", connections::relieve, Duration.ofSeconds(5));
+    Job connectionJob(Connections connections) {
+        return Job.every("protocol-connections", Duration.ofSeconds(5), connections::relieve);
     }
 
     @Bean

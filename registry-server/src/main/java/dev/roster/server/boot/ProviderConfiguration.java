@@ -11,6 +11,7 @@ import dev.roster.server.identity.LdapDirectory;
 import dev.roster.server.identity.TokenProvider;
 import dev.roster.server.identity.UserTokens;
 import dev.roster.server.identity.WorkloadTokens;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.Directory;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
@@ -62,8 +63,8 @@ class ProviderConfiguration {
         }
 
         @Bean
-        Ticker oidcTicker(TokenProvider oidcProvider) {
-            return new Ticker("oidc-ticker", oidcProvider::refresh, LOOK);
+        Job oidcJob(TokenProvider oidcProvider) {
+            return Job.every("oidc-keys", LOOK, oidcProvider::refresh);
         }
     }
 
@@ -85,8 +86,8 @@ class ProviderConfiguration {
         }
 
         @Bean
-        Ticker kubernetesTicker(TokenProvider kubernetesProvider) {
-            return new Ticker("kubernetes-ticker", kubernetesProvider::refresh, LOOK);
+        Job kubernetesJob(TokenProvider kubernetesProvider) {
+            return Job.every("kubernetes-keys", LOOK, kubernetesProvider::refresh);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.job.Job;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
 import dev.roster.server.registry.ExpiredCheckReports;
@@ -86,15 +87,15 @@ class RegistryConfiguration {
         return new Dependencies(subscribers, survey, peers);
     }
 
-    /** Its ticker closes it. */
+    /** Its job closes it. */
     @Bean(destroyMethod = "")
     InstanceHistory instanceHistory(Store store, InstantSource clock) {
         return new InstanceHistory(store, clock);
     }
 
     @Bean
-    Ticker instanceHistoryTicker(InstanceHistory history) {
-        return new Ticker("instance-history-ticker", history::follow, Duration.ofMillis(500), history::close);
+    Job instanceHistoryJob(InstanceHistory history) {
+        return Job.every("instance-history", Duration.ofMillis(500), history::follow).atStop(history::close);
     }
 
     @Bean
@@ -116,24 +117,21 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Ticker checkTicker(CheckEvaluator keeper, RestoreSeed seed) {
-        return new Ticker("check-ticker", () -> {
-            // A backup goes into an empty store, and to judge checks is to write.
-            if (seed.isSettled()) {
-                keeper.tick();
-            }
-        }, Duration.ofSeconds(1), keeper::leave);
+    Job checkJob(CheckEvaluator keeper, RestoreSeed seed) {
+        // A backup is restored only into an empty store, and evaluating checks writes.
+        return Job.every("health-checks", Duration.ofSeconds(1), keeper::tick).onlyIf(seed::isSettled)
+                .atStop(keeper::leave);
     }
 
     @Bean
     ExpiredCheckReports lapsedReports(Store store, InstanceHealth health, ClusterView cluster, CheckEvaluator keeper) {
-        return new ExpiredCheckReports(store, health, () -> cluster.state().member().equals(cluster.state().leader()),
+        return new ExpiredCheckReports(store, health, () -> cluster.state().isLedByMember(),
                 keeper::countExpired);
     }
 
     @Bean
-    Ticker lapseTicker(ExpiredCheckReports reports) {
-        return new Ticker("lapse-ticker", reports::tick, Duration.ofMillis(100));
+    Job lapseJob(ExpiredCheckReports reports) {
+        return Job.every("expired-check-reports", Duration.ofMillis(100), reports::tick);
     }
 
     @Bean
@@ -152,8 +150,8 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Ticker expiryTicker(ExpiryNotice notice) {
-        return new Ticker("expiry-ticker", notice::refresh, Duration.ofSeconds(2));
+    Job expiryJob(ExpiryNotice notice) {
+        return Job.every("self-preservation-notice", Duration.ofSeconds(2), notice::refresh);
     }
 
     @Bean
@@ -162,8 +160,8 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Ticker emptyServiceTicker(EmptyServices services) {
-        return new Ticker("empty-service-ticker", services::sweep, Duration.ofSeconds(10));
+    Job emptyServiceJob(EmptyServices services) {
+        return Job.every("empty-services", Duration.ofSeconds(10), services::sweep);
     }
 
     @Bean
@@ -173,7 +171,7 @@ class RegistryConfiguration {
 
     /** Counts as often as metrics are usually asked for. */
     @Bean
-    Ticker censusTicker(RegistryCounts census) {
-        return new Ticker("census-ticker", census::count, Duration.ofSeconds(15));
+    Job censusJob(RegistryCounts census) {
+        return Job.every("registry-counts", Duration.ofSeconds(15), census::count);
     }
 }

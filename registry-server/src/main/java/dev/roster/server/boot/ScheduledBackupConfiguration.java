@@ -12,6 +12,7 @@ import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.backup.schedule.Storage;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.BackupPlace;
 import dev.roster.server.settings.BackupProperties;
@@ -82,20 +83,9 @@ class ScheduledBackupConfiguration {
     /** A member does not back up the empty store that it is about to restore into, and does not wait for a storage to stop. */
     @Bean
     @Conditional(HasPlace.class)
-    Rounds backupRounds(BackupScheduler keeper, RestoreSeed seed) {
-        return new Rounds(new Ticker("backups", () -> {
-            if (seed.isSettled()) {
-                keeper.round();
-            }
-        }, Duration.ofSeconds(1)));
-    }
-
-    /** Keeps Spring from seeing the ticker, for whose round it would wait. It is interrupted instead, before the store closes. */
-    record Rounds(Ticker ticker) implements AutoCloseable {
-        @Override
-        public void close() {
-            ticker.close();
-        }
+    Job backupJob(BackupScheduler keeper, RestoreSeed seed) {
+        return Job.every("backups", Duration.ofSeconds(1), keeper::round).onlyIf(seed::isSettled)
+                .shutdown(Job.Shutdown.ABANDON);
     }
 
     /** Holds if {@code roster.backup.to} says something. */

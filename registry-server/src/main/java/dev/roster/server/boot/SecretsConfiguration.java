@@ -1,6 +1,5 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
@@ -8,6 +7,7 @@ import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -46,15 +46,13 @@ class SecretsConfiguration {
     }
 
     @Bean
-    KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, ClusterView cluster,
-            InstantSource clock) {
+    KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
-                List.of(new SealedVersions(), new SealedDrafts(), new SealedSources()),
-                () -> cluster.state().isLedByMember(), clock);
+                List.of(new SealedVersions(), new SealedDrafts(), new SealedSources()), clock);
     }
 
     @Bean
-    Ticker keyRotationTicker(KeyRotation rotation) {
-        return new Ticker("key-rotation", rotation::round, Duration.ofSeconds(1));
+    Job keyRotationJob(KeyRotation rotation) {
+        return Job.every("key-rotation", Duration.ofSeconds(1), rotation::round).leaderOnly();
     }
 }

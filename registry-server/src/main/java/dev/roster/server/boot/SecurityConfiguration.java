@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.job.Job;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
@@ -72,8 +73,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Ticker tokenTicker(UsedTokens used) {
-        return new Ticker("token-ticker", used::look, Duration.ofSeconds(15));
+    Job tokenJob(UsedTokens used) {
+        return Job.every("token-expiry", Duration.ofSeconds(15), used::look);
     }
 
     @Bean
@@ -82,8 +83,8 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Ticker tokenUseTicker(TokenUses uses) {
-        return new Ticker("token-uses", uses::store, Duration.ofSeconds(30), uses::store);
+    Job tokenUseJob(TokenUses uses) {
+        return Job.every("token-uses", Duration.ofSeconds(30), uses::store).atStop(uses::store);
     }
 
     @Bean

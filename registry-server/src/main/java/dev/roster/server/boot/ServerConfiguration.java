@@ -5,6 +5,7 @@ import dev.roster.server.admission.CatchUp;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.job.Job;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.settings.DataDirectory;
@@ -70,8 +71,8 @@ class ServerConfiguration {
     }
 
     @Bean
-    Ticker writeRoomTicker(WriteReadiness room) {
-        return new Ticker("write-room-ticker", room::look, Duration.ofSeconds(3));
+    Job writeRoomJob(WriteReadiness room) {
+        return Job.every("write-readiness", Duration.ofSeconds(3), room::look);
     }
 
     @Bean

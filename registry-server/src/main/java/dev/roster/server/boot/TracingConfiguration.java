@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.job.Job;
 import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.settings.TracingProperties;
 import dev.roster.server.store.Store;
@@ -59,7 +60,7 @@ class TracingConfiguration {
 
     @Bean
     @Nullable
-    Ticker tracingTicker(TracingProperties properties, Optional<Commits> commits, Optional<Publications> publications,
+    Job tracingJob(TracingProperties properties, Optional<Commits> commits, Optional<Publications> publications,
             ClusterView cluster, Peers peers, SslBundles bundles, MeterRegistry meters) {
         if (commits.isEmpty() || publications.isEmpty()) {
             return null;
@@ -69,7 +70,7 @@ class TracingConfiguration {
                 properties.sampling(), properties.serviceName(),
                 bundle == null ? null : tls(bundles.getBundle(bundle)));
         Tracing tracing = new Tracing(settings, commits.get(), publications.get(), cluster, peers, meters);
-        return new Ticker("tracing", tracing::round, ROUND, tracing::stop);
+        return Job.every("tracing", ROUND, tracing::round).atStop(tracing::stop);
     }
 
     /** While the file is being replaced, or is wrong, the last good headers hold. */

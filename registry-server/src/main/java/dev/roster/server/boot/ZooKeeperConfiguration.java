@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
@@ -45,20 +46,19 @@ class ZooKeeperConfiguration {
     }
 
     @Bean
-    Ticker ephemeralZnodeTicker(Znodes znodes, ClusterView cluster) {
-        return new Ticker("ephemeral-znodes", () -> {
-            znodes.advance();
-            znodes.reaper().reapEphemerals(cluster.state().isLedByMember());
-        }, Duration.ofMillis(200));
+    Job znodeWatchJob(Znodes znodes) {
+        return Job.every("znode-watches", Duration.ofMillis(200), znodes::advance);
     }
 
     @Bean
-    Ticker idleZnodeTicker(Znodes znodes, ClusterView cluster) {
-        return new Ticker("idle-znodes", () -> {
-            if (cluster.state().isLedByMember()) {
-                znodes.reaper().reapIdle();
-            }
-        }, properties.containerCheckInterval());
+    Job ephemeralZnodeJob(Znodes znodes) {
+        return Job.every("ephemeral-znodes", Duration.ofMillis(200), znodes.reaper()::reapEphemerals).leaderOnly()
+                .whenSkipped(znodes.reaper()::reset);
+    }
+
+    @Bean
+    Job idleZnodeJob(Znodes znodes) {
+        return Job.every("idle-znodes", properties.containerCheckInterval(), znodes.reaper()::reapIdle).leaderOnly();
     }
 
     @Bean

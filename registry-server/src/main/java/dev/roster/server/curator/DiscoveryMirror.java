@@ -80,12 +80,8 @@ public final class DiscoveryMirror {
         List.of("invalid", "forbidden", "refused").forEach(cause -> skipped.withTag("cause", cause));
     }
 
-    /** Runs a blocking round if this member is the leader. */
-    public void reconcile(boolean leads) {
-        if (!leads) {
-            forget();
-            return;
-        }
+    /** Brings the registry in line with the znodes, and waits for that. For the leader. */
+    public void reconcile() {
         try {
             follow(store.view());
             if (++rounds % ROUNDS_BETWEEN_RETRIES == 0) {
@@ -95,13 +91,12 @@ public final class DiscoveryMirror {
                 settleSome(Outcome.await(store.linearizableView()));
             }
         } catch (RevisionCompactedException _) {
-            forget();
-        } catch (StoreException e) {
-            log.debug("Znodes are mirrored in a later round", e);
+            reset();
         }
     }
 
-    private void forget() {
+    /** Drops what was learned as the leader; the next round reads everything again. */
+    public void reset() {
         followed = null;
         copies.clear();
         due.clear();

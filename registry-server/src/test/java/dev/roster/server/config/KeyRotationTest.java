@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,12 +51,11 @@ class KeyRotationTest {
     private final List<MasterKey> masters = new CopyOnWriteArrayList<>(List.of(master(1)));
     private final LocalKeyWrapping wrapping = new LocalKeyWrapping(() -> masters, this::renew, new SecureRandom());
     private final SecretVault vault = vault();
-    private final AtomicBoolean leads = new AtomicBoolean(true);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(),
             vault);
     private final ChangeSets sets = new ChangeSets(local.store, local.clock, vault);
     private final KeyRotation rotation = new KeyRotation(local.store, vault, wrapping,
-            List.of(new SealedVersions(), new SealedDrafts()), leads::get, local.clock);
+            List.of(new SealedVersions(), new SealedDrafts()), local.clock);
 
     @AfterEach
     void close() {
@@ -201,11 +199,8 @@ class KeyRotationTest {
             releases.publish(EDITOR, item, new Publication(DocumentFormat.PROPERTIES, "p={secret}" + i, null),
                     new Expectation.Unstated());
         }
-        leads.set(false);
         rotation.rotate(ADMIN, NAMESPACE);
-        assertThat(runToTheEnd().checked()).as("this member does not lead").isZero();
 
-        leads.set(true);
         RotationState done = runToTheEnd();
 
         assertThat(done.reencrypted()).isEqualTo(450);

@@ -99,7 +99,7 @@ class DiscoveryMirrorTest {
         assertThat(copy.traits().zone()).isEqualTo("east");
 
         Revision settled = store.view().revision();
-        mirror.reconcile(true);
+        mirror.reconcile();
         assertThat(store.view().revision()).isEqualTo(settled);
 
         write(ADMIN, new Change.Delete(PATH, -1));
@@ -143,7 +143,7 @@ class DiscoveryMirrorTest {
         assertThat(mirrored()).containsExactly("orders/a other:81 UP");
 
         catalog.deregister(ADMIN, KEY);
-        IntStream.range(0, 5).forEach(_ -> mirror.reconcile(true));
+        IntStream.range(0, 5).forEach(_ -> mirror.reconcile());
         assertThat(mirrored()).containsExactly("orders/a 10.0.0.1:80 UP");
     }
 
@@ -165,7 +165,11 @@ class DiscoveryMirrorTest {
         write(ADMIN, new Change.Delete(PATH, -1));
         IntStream.range(0, 130).forEach(i -> create("/services/orders/" + i));
         store.compact(new Compact(store.view().revision())).join();
-        mirror.reconcile(ledMeanwhile);
+        if (ledMeanwhile) {
+            mirror.reconcile();
+        } else {
+            mirror.reset();
+        }
 
         assertThat(mirrored()).hasSize(130).noneMatch(one -> one.startsWith("orders/a"));
     }
@@ -183,7 +187,7 @@ class DiscoveryMirrorTest {
     }
 
     private List<String> mirrored() {
-        mirror.reconcile(true);
+        mirror.reconcile();
         return new RegistryView(store.view()).instances(SHOP, _ -> true, 1000).stream().map(instance -> {
             ForeignRegistration said = ForeignRegistration.of(instance);
             return "%s/%s %s:%d %s".formatted(said.service(), said.id(), said.host(), said.port(), instance.status());

@@ -173,7 +173,7 @@ class NotifierTest {
         reports.add(ADMIN, new ClientReport(NamespaceName.DEFAULT, new ClientName("orders-1"), "orders", true,
                 List.of(new ItemReport(ORDERS.name(), 2, 1,
                         List.of(new BindingError("password", "hunter2 is no int"))))));
-        new GrayDriver(grays, reports, () -> true, local.clock, new AuditLog(), meters).round();
+        new GrayDriver(grays, reports, local.clock, new AuditLog(), meters).round();
         pass(1);
 
         assertThat(inbox.of("json")).singleElement().asString().contains("gray_release.rolled_back",

@@ -4,7 +4,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
-import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
@@ -53,15 +52,8 @@ public final class ScheduledPublications {
 
     /** Publishes the change sets that are due. After a store failure they are retried in the next round. */
     public void round() {
-        try {
-            for (ChangeSetKey key : publisher.due(MAX_OF_A_ROUND)) {
-                publish(key);
-            }
-        } catch (StoreException e) {
-            log.debug("What is due was not published: {}", e.getMessage());
-        } catch (RuntimeException e) {
-            // An unexpected exception must not kill the thread and with it all later rounds.
-            log.error("What is due was not published", e);
+        for (ChangeSetKey key : publisher.due(MAX_OF_A_ROUND)) {
+            publish(key);
         }
     }
 

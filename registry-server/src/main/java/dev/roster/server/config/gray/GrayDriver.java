@@ -21,7 +21,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +47,6 @@ public final class GrayDriver {
 
     private final GrayReleases releases;
     private final DeliveryReports reports;
-    private final BooleanSupplier leads;
     private final InstantSource clock;
     private final AuditLog audit;
     private final Map<Kind, Counter> done = new EnumMap<>(Kind.class);
@@ -58,14 +56,12 @@ public final class GrayDriver {
     /**
      * Creates the driver; nothing happens until {@link #round} is called.
      *
-     * @param leads whether this member leads
      * @param clock compared with the times of steps
      */
-    public GrayDriver(GrayReleases releases, DeliveryReports reports, BooleanSupplier leads, InstantSource clock,
+    public GrayDriver(GrayReleases releases, DeliveryReports reports, InstantSource clock,
             AuditLog audit, MeterRegistry meters) {
         this.releases = releases;
         this.reports = reports;
-        this.leads = leads;
         this.clock = clock;
         this.audit = audit;
         for (Kind kind : List.of(Kind.ADVANCED, Kind.PROMOTED, Kind.ROLLED_BACK)) {
@@ -80,11 +76,6 @@ public final class GrayDriver {
     /** Evaluates every gray release. After a store failure it is retried in a later round. */
     public void round() {
         Instant now = clock.instant();
-        if (!leads.getAsBoolean()) {
-            leadsSince = null;
-            running = 0;
-            return;
-        }
         Instant since = leadsSince;
         if (since == null) {
             since = now;
@@ -103,6 +94,12 @@ public final class GrayDriver {
                 log.error("Gray release {} of {} cannot be looked after", release.version(), release.item(), e);
             }
         }
+    }
+
+    /** To be called while this member is not the leader, so that {@link #SETTLE} counts from its next election. */
+    public void reset() {
+        leadsSince = null;
+        running = 0;
     }
 
     private void look(GrayRelease release, Instant now, boolean settled) {

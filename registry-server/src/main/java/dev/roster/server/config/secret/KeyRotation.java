@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,22 +60,19 @@ public final class KeyRotation {
     private final SecretVault vault;
     private final KeyWrapping wrapping;
     private final List<SealedRecords> kinds;
-    private final BooleanSupplier leads;
     private final InstantSource clock;
 
     /**
      * Creates the service; nothing is re-encrypted until {@link #round} is called.
      *
      * @param kinds all records that hold documents, always in the same order
-     * @param leads whether this member leads
      */
     public KeyRotation(Store store, SecretVault vault, KeyWrapping wrapping, List<SealedRecords> kinds,
-            BooleanSupplier leads, InstantSource clock) {
+            InstantSource clock) {
         this.store = store;
         this.vault = vault;
         this.wrapping = wrapping;
         this.kinds = List.copyOf(kinds);
-        this.leads = leads;
         this.clock = clock;
     }
 
@@ -182,9 +178,6 @@ public final class KeyRotation {
 
     /** Continues pending re-encryptions on the leader. After a store failure they are retried in the next round. */
     public void round() {
-        if (!leads.getAsBoolean()) {
-            return;
-        }
         try {
             for (KeyValue stored : store.view().read(KeyRange.prefix(STATE), BATCH).keys()) {
                 NamespaceName namespace = new NamespaceName(stored.key().utf8().substring(STATE.length()));
@@ -193,8 +186,6 @@ public final class KeyRotation {
                     more = batch(namespace);
                 }
             }
-        } catch (StoreException e) {
-            log.debug("The re-encryption waits for the store: {}", e.getMessage());
         } catch (MasterKeyUnavailableException e) {
             log.warn("The re-encryption of secrets waits for the master key: {}", e.getMessage());
         }

@@ -68,18 +68,14 @@ public final class SessionReaper {
                 .description("Sessions of Consul that this member has ended").tag("cause", cause).register(meters);
     }
 
-    /** Runs a round if this member is the leader. */
-    public void reap(boolean leads) {
-        if (!leads) {
-            forget();
-            return;
-        }
+    /** Ends the sessions that are due, and waits for that. For the leader. */
+    public void reap() {
         try {
             ReadView view = store.view();
             follow(view);
             judgeChecks(view);
         } catch (RevisionCompactedException e) {
-            forget();
+            reset();
         } catch (StoreException e) {
             log.debug("Checks of sessions cannot be judged now", e);
         }
@@ -88,7 +84,8 @@ public final class SessionReaper {
                 .forEach(CompletableFuture::join);
     }
 
-    private void forget() {
+    /** Drops what was learned as the leader; the next round reads everything again. */
+    public void reset() {
         followed = null;
         doomed.clear();
         checked.clear();

@@ -64,13 +64,13 @@ final class NodeExpiry implements AutoCloseable {
     }
 
     /** See {@link NodeTree#expire}. */
-    void round(boolean leads, long term) {
+    void round(long term) {
         Lead present = lead;
-        if (present != null && (!leads || present.term() != term || present.deadlines().outdated)) {
+        if (present != null && (present.term() != term || present.deadlines().outdated)) {
             close();
             present = null;
         }
-        if (!leads || store.view().find(keys.head()).isEmpty()) {
+        if (store.view().find(keys.head()).isEmpty()) {
             return;
         }
         try {

@@ -141,14 +141,14 @@ public final class NodeTree implements AutoCloseable {
         return store.linearizableView().thenApply(view -> TreeView.of(keys, view).head().index());
     }
 
-    /**
-     * Removes expired nodes and waits for that. Call it periodically from one thread.
-     *
-     * @param leads whether this member is the leader; others remove nothing
-     * @param term the current Raft term
-     */
-    public void expire(boolean leads, long term) {
-        expiry.round(leads, term);
+    /** Removes nodes that are due, and waits for that. For the leader of the given term; calls must not overlap. */
+    public void expire(long term) {
+        expiry.round(term);
+    }
+
+    /** Drops the deadlines, which only the leader keeps. */
+    public void resetExpiry() {
+        expiry.close();
     }
 
     /** Returns how many nodes this member has let expire since it started. */

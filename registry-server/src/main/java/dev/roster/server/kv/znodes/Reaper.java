@@ -47,24 +47,22 @@ public final class Reaper {
         this.clock = clock;
     }
 
-    /** Runs a blocking round on the leader. The first scans all ephemeral znodes, later ones the history. */
-    public void reapEphemerals(boolean leads) {
+    /** For the leader. The first round looks at all ephemeral znodes, later ones at the history. */
+    public void reapEphemerals() {
         Revision since = followed;
         followed = null;
-        if (!leads) {
-            ended.clear();
-            return;
-        }
-        try {
-            ReadView view = store.view();
-            findEnded(view, since);
-            followed = view.revision();
-            List<Long> some = ended.stream().limit(MAX_SESSIONS).toList();
-            some.stream().map(this::clearUpAfter).toList().forEach(Outcome::await);
-            some.forEach(ended::remove);
-        } catch (StoreException e) {
-            log.debug("Ephemeral znodes are deleted in a later round", e);
-        }
+        ReadView view = store.view();
+        findEnded(view, since);
+        followed = view.revision();
+        List<Long> some = ended.stream().limit(MAX_SESSIONS).toList();
+        some.stream().map(this::clearUpAfter).toList().forEach(Outcome::await);
+        some.forEach(ended::remove);
+    }
+
+    /** Drops what was learned as the leader; the next round reads everything again. */
+    public void reset() {
+        followed = null;
+        ended.clear();
     }
 
     private void findEnded(ReadView view, @Nullable Revision since) {

@@ -13,7 +13,6 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
@@ -30,7 +29,6 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +52,6 @@ public final class AuditSealer {
 
     private final Store store;
     private final AuditCleaner cleaner;
-    private final BooleanSupplier leads;
     private final Counter sealed;
 
     /** All entries written up to this revision are sealed; null if unknown. */
@@ -64,31 +61,22 @@ public final class AuditSealer {
      * Creates the sealer; nothing happens until {@link #round} is called.
      *
      * @param store the undecorated store, because these writes are not audited
-     * @param leads whether this member is the leader
      */
-    public AuditSealer(Store store, AuditWriter writer, AuditPolicy policy, BooleanSupplier leads, InstantSource clock,
+    public AuditSealer(Store store, AuditWriter writer, AuditPolicy policy, InstantSource clock,
             MeterRegistry meters) {
         this.store = store;
         this.cleaner = new AuditCleaner(store, writer, policy, clock);
-        this.leads = leads;
         this.sealed = Counter.builder("roster.audit.entries")
                 .description("Entries that this member has added to the chain of the audit log").register(meters);
     }
 
     /** Seals pending entries. Failed writes are retried in the next round. */
     public void round() {
-        if (!leads.getAsBoolean()) {
-            return;
+        boolean more = true;
+        while (more) {
+            more = seal(store.view());
         }
-        try {
-            boolean more = true;
-            while (more) {
-                more = seal(store.view());
-            }
-            cleaner.clean();
-        } catch (StoreException e) {
-            log.debug("The audit log waits for the store: {}", e.getMessage());
-        }
+        cleaner.clean();
     }
 
     /** Seals pending entries of a view; returns whether there are more. */

@@ -89,7 +89,7 @@ class GitTransportTest extends GitFixture {
         set(settings(host.httpUrl(), "", Edits.REFUSE), TOKEN);
         String sealed = standing().source().sealed();
         KeyRotation rotation = new KeyRotation(local.store, vault, wrapping,
-                List.of(new SealedVersions(), new SealedSources()), () -> true, local.clock);
+                List.of(new SealedVersions(), new SealedSources()), local.clock);
         String firstKey = rotation.status(ADMIN, HERE).current();
 
         for (int i = 0; i < 2; i++) {

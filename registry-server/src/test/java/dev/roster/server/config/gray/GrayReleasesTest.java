@@ -57,7 +57,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,11 +83,10 @@ class GrayReleasesTest {
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
     private final ChangeSets sets = new ChangeSets(local.store, local.clock);
     private final ChangeSetReviews reviews = new ChangeSetReviews(local.store, local.clock);
-    private final AtomicBoolean leads = new AtomicBoolean(true);
     private final GrayDriver driver = driver();
 
     private GrayDriver driver() {
-        return new GrayDriver(grays, reports, leads::get, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        return new GrayDriver(grays, reports, local.clock, new AuditLog(), new SimpleMeterRegistry());
     }
 
     @BeforeEach
@@ -337,18 +335,14 @@ class GrayReleasesTest {
     }
 
     @Test
-    void onlyTheLeaderActsAndANewOneWaitsABit() {
+    void aNewLeaderWaitsABit() {
         start(0);
-        leads.set(false);
-        round(BAKE);
-        assertThat(grays.get(READER, ORDERS, 2).step()).isEqualTo(1);
+        driver.round();
+        driver.reset();
 
-        GrayDriver another = driver();
-        leads.set(true);
-        another.round();
+        round(BAKE);
         assertThat(grays.get(READER, ORDERS, 2).step()).as("just begun to lead").isEqualTo(1);
-        local.clock.advance(GrayDriver.SETTLE);
-        another.round();
+        round(GrayDriver.SETTLE);
         assertThat(grays.get(READER, ORDERS, 2).step()).isEqualTo(2);
 
         report("orders-1", 2, 1, true, new BindingError("a", "b"));

@@ -60,7 +60,7 @@ class EntrySessionsTest extends EntriesFixture {
         assertThat(all()).hasSize(2);
 
         pass(longest);
-        reaper.reap(true);
+        reaper.reap();
 
         assertThat(all()).containsExactly("lasting=");
     }
@@ -81,20 +81,28 @@ class EntrySessionsTest extends EntriesFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aHolderWhoseTimeIsOverStaysInTheWayUntilALeaderEndsIt(boolean ledBefore) {
-        reaper.reap(ledBefore);
+        if (ledBefore) {
+            reaper.reap();
+        } else {
+            reaper.reset();
+        }
         String first = sessions.create(ADMIN, terms(Behavior.RELEASE, DELAY), TIMEOUT);
         lock("a", first);
         pass(TIMEOUT.minus(MOMENT));
         assertThat(sessions.renew(ADMIN, first)).isPresent();
         pass(TIMEOUT.minus(MOMENT));
-        reaper.reap(ledBefore);
+        if (ledBefore) {
+            reaper.reap();
+        } else {
+            reaper.reset();
+        }
         pass(MOMENT);
 
         assertThat(sessions.renew(ADMIN, first)).isEmpty();
         assertThat(lock("b", first)).containsExactly(Reason.NO_SESSION);
         assertThat(lock("a", session())).containsExactly(Reason.OTHER_HOLDER);
         long index = index("a");
-        reaper.reap(true);
+        reaper.reap();
 
         assertThat(index("a")).isGreaterThan(index);
         assertThat(lock("a", session())).containsExactly(Reason.LOCK_DELAY);
@@ -105,15 +113,15 @@ class EntrySessionsTest extends EntriesFixture {
     void endsWithItsCheckAlsoIfTheFirstAttemptFails() {
         String id = sessions.create(ADMIN, terms(Behavior.DELETE, DELAY, "db"), Duration.ZERO);
         lock("a", id);
-        reaper.reap(true);
+        reaper.reap();
         critical.add("db");
         beforeNextCommit(() -> {
             throw new StoreUnavailableException(MOMENT);
         });
 
-        reaper.reap(true);
+        reaper.reap();
         assertThat(all()).hasSize(1);
-        reaper.reap(true);
+        reaper.reap();
 
         assertThat(all()).isEmpty();
         assertThat(sessions.find(ADMIN, id).found()).isEmpty();

@@ -13,7 +13,7 @@ class NodeExpiryTest extends NodesFixture {
     @BeforeEach
     void lead() {
         make(set("/d/a", "1"));
-        tree.expire(true, 1);
+        tree.expire(1);
     }
 
     @Test
@@ -38,7 +38,7 @@ class NodeExpiryTest extends NodesFixture {
         clock.advance(Duration.ofSeconds(5));
         make(refresh("/d/a", 5));
 
-        tree.expire(true, 1);
+        tree.expire(1);
         assertThat(shown()).contains("/d/a=1");
 
         pass(5, tree, 1);
@@ -52,7 +52,7 @@ class NodeExpiryTest extends NodesFixture {
         NodeTree next = member(store, Runnable::run);
 
         pass(4000, next, 2);
-        tree.expire(false, 2);
+        tree.resetExpiry();
         pass(9, next, 2);
         assertThat(shown()).contains("/d/a=1");
 
@@ -88,6 +88,6 @@ class NodeExpiryTest extends NodesFixture {
     private void pass(int seconds, NodeTree leader, long term) {
         settle();
         clock.advance(Duration.ofSeconds(seconds));
-        leader.expire(true, term);
+        leader.expire(term);
     }
 }

@@ -158,7 +158,7 @@ class ZnodesTest {
         pass(TIMEOUT.multipliedBy(2));
         beforeCommits.add(() -> writeThere(new Change.Delete("/locks/0", -1), create("/locks/0", Kind.EPHEMERAL)));
 
-        here.reaper().reapEphemerals(true);
+        here.reaper().reapEphemerals();
 
         assertThat(children("/locks")).containsExactly("0");
         assertThat(here.view(ADMIN).stat("/locks").children().count()).isOne();
@@ -166,7 +166,7 @@ class ZnodesTest {
         assertRefused(Reason.SESSION_EXPIRED, () -> write(create("/late", Kind.EPHEMERAL)));
 
         pass(Duration.ofHours(2));
-        here.reaper().reapEphemerals(true);
+        here.reaper().reapEphemerals();
         assertThat(children("/locks")).isEmpty();
     }
 

@@ -138,11 +138,8 @@ class AuditChainTest extends AuditFixture {
     }
 
     @Test
-    void leavesItToTheLeader() {
+    void anEntryIsPendingUntilItIsSealed() {
         put(1);
-        leads.set(false);
-
-        sealer.round();
 
         assertThat(entries()).isEmpty();
         assertThat(verify().pending()).isEqualTo(1);

@@ -24,7 +24,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +40,6 @@ abstract class AuditFixture {
     final AuditedStore store = new AuditedStore(local.store, writer);
     final AuditQueue queue = new AuditQueue(writer, local.clock, meters);
     final AuditLog log = new AuditLog(queue, _ -> {});
-    final AtomicBoolean leads = new AtomicBoolean(true);
     final AuditSealer sealer = sealer(new AuditPolicy(1000, Duration.ofDays(30)));
     final AuditTrail trail = new AuditTrail(local.store);
 
@@ -55,7 +53,7 @@ abstract class AuditFixture {
     }
 
     AuditSealer sealer(AuditPolicy policy) {
-        return new AuditSealer(local.store, writer, policy, leads::get, local.clock, meters);
+        return new AuditSealer(local.store, writer, policy, local.clock, meters);
     }
 
     /** Does something that is audited, as a handler does. */

@@ -1,0 +1,40 @@
+package dev.roster.server.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.ServerTest;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** The jobs that a whole server declares. */
+class DeclaredJobsTest extends ServerTest {
+
+    @Autowired
+    private List<Job> jobs;
+
+    @Test
+    void onlyTheLeaderRunsJobsThatWriteForTheWholeCluster() {
+        assertThat(jobs).filteredOn(job -> job.leaderOnly).map(job -> job.name).contains("audit-seal",
+                "consul-sessions", "consul-tombstones", "discovery-mirror", "ephemeral-znodes", "etcd-v2-expiry",
+                "gray-releases", "idle-znodes", "key-rotation");
+    }
+
+    @Test
+    void featuresThatAreOffHaveNoJob() {
+        assertThat(jobs).map(job -> job.name).doesNotContain("backups", "certificate-reload", "consul-definitions",
+                "deployment", "kubernetes-keys", "notifications", "oidc-keys", "tracing");
+    }
+
+    @Test
+    void prometheusSeesJobsOfEveryPhaseSucceed() {
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+            String metrics = send(withToken(get("/actuator/prometheus"), adminToken())).body();
+            for (String job : List.of("audit-flush", "audit-seal", "federation-links")) {
+                assertThat(metrics).contains("roster_job_failures_total{name=\"" + job + "\"}")
+                        .containsPattern("roster_job_last_success_seconds\\{name=\"" + job + "\"} [1-9]");
+            }
+        });
+    }
+}
