@@ -53,7 +53,7 @@ class ReleasedPropertiesIT {
     @Test
     void startsAnApplicationThatWasConfiguredThen() throws IOException {
         Properties settings = new Properties();
-        try (InputStream file = resource("/released/0.1.0.properties")) {
+        try (InputStream file = resource("/released/d517db3.properties")) {
             settings.load(file);
         }
         assertSaysAll(settings.stringPropertyNames());
@@ -83,7 +83,7 @@ class ReleasedPropertiesIT {
 
     private static void assertSaysAll(Set<String> said) throws IOException {
         Set<String> unsaid = new TreeSet<>();
-        try (InputStream file = resource("/released/0.1.0.txt")) {
+        try (InputStream file = resource("/released/d517db3.txt")) {
             new String(file.readAllBytes(), StandardCharsets.UTF_8).lines()
                     .dropWhile(line -> !line.equals("properties"))
                     .skip(1).takeWhile(line -> line.startsWith(" ")).map(line -> line.strip().split(" ")[0])

@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Servers that people have extended as {@code docs/operating/security.md} says go on working: what they may use of ours has all
@@ -28,9 +29,10 @@ class ReleasedExtensionPointsTest {
             KeyWrapping.Wrapped.class,
             MasterKeyUnavailableException.class, Value.class);
 
-    @Test
-    void keepTheirMembers() throws IOException {
-        Set<String> released = read("/released/extension-points-0.1.0.txt");
+    @ParameterizedTest
+    @ValueSource(strings = {"d517db3", "ad65d1c"})
+    void keepTheirMembers(String release) throws IOException {
+        Set<String> released = read("/released/extension-points-" + release + ".txt");
         Set<String> now = members();
 
         assertThat(released).hasSizeGreaterThan(20);
