@@ -4,6 +4,33 @@
 server_sources='pom.xml registry-api registry-client admin-ui registry-server'
 sample_sources="$server_sources registry-client-starter registry-test config-samples"
 
+# lock_build: waits until no other launcher builds in this clone. The kernel holds the lock on descriptor 9, so it ends with
+# the last process that has it: a launcher that is killed leaves none behind, and its Maven keeps it while it runs.
+lock_build() {
+  mkdir -p "$state"
+  exec 9<"$state"
+  if build_is_locked; then
+    say 'waiting for another bin/roster to finish its build'
+    while build_is_locked; do sleep 1; done
+  fi
+}
+
+unlock_build() {
+  exec 9<&-
+}
+
+# Takes the lock if it is free. macOS has no flock, but Perl. Without either, or on a file system without locks, builds
+# go on unlocked.
+build_is_locked() {
+  lock_code=0
+  if command -v flock >/dev/null 2>&1; then
+    flock -n 9 2>/dev/null || lock_code=$?
+  else
+    perl -e 'open(my $lock, "<&=9"); exit(!flock($lock, 6) && $!{EWOULDBLOCK} ? 1 : 0)' 2>/dev/null || lock_code=$?
+  fi
+  [ "$lock_code" -eq 1 ]
+}
+
 # changed_since STAMP FOLDER…: whether anything that ends up in a jar is newer than the stamp. A removed file shows in its
 # folder's time.
 changed_since() {
@@ -24,7 +51,6 @@ build() {
   if [ -f "$3" ] && ! changed_since "$stamp_file" $4; then
     return 0
   fi
-  mkdir -p "$state"
   : >"$stamp_file.started"
   maven "$1" "$2" -pl "$2" -am package
   mv "$stamp_file.started" "$stamp_file"
@@ -40,7 +66,7 @@ maven() {
   trap 'kill "$build_pid" 2>/dev/null; exit 130' INT
   trap 'kill "$build_pid" 2>/dev/null; exit 143' TERM HUP
   build_began=$(date +%s)
-  show_progress "$build_pid" "$build_log" &
+  show_progress "$build_pid" "$build_log" 9<&- &
   progress_pid=$!
   build_code=0
   wait "$build_pid" || build_code=$?
@@ -77,6 +103,7 @@ show_progress() {
 build_server() {
   find_jdk
   packed_jar=registry-server/target/registry-server-$(project_version)-exec.jar
+  lock_build
   build server registry-server "$packed_jar" "$server_sources"
   server_home=$state/server
   server_jar=$server_home/${packed_jar##*/}
@@ -86,12 +113,18 @@ build_server() {
     "$jdk/bin/java" -Djarmode=tools -jar "$packed_jar" extract --destination "$server_home"
     touch "$server_jar"
   fi
+  unlock_build
 }
 
 # Starts the server once, up to where it would listen, to remember its loaded and linked classes. That takes as long as a
 # start, and more than halves every later one; so it is done when several are to come.
 prepare_start_up() {
-  [ ! -f "$server_cache" ] || return 0
+  lock_build
+  [ -f "$server_cache" ] || write_start_up_cache
+  unlock_build
+}
+
+write_start_up_cache() {
   say 'preparing a cache for faster starts (once after every build)'
   training=$state/training
   rm -rf "$training"
@@ -103,6 +136,8 @@ prepare_start_up() {
 
 build_samples() {
   find_jdk
+  lock_build
   build samples config-samples/inventory,config-samples/orders \
     "config-samples/orders/target/orders-sample-$(project_version)-exec.jar" "$sample_sources"
+  unlock_build
 }

@@ -160,7 +160,7 @@ recall_data() {
 cluster_upgrade() {
   password=$data/admin-password
   case " $* " in
-    *' --restart'* | *' --help '* | *' -h '*) build_server ;;
+    *' --restart'*) build_server ;;
     *)
       for number in 1 2 3; do
         running "member-$number" >/dev/null ||
@@ -181,13 +181,9 @@ cluster_upgrade() {
         "--members=member-1=$url:7400,member-2=$url:7410,member-3=$url:7420" "$@"
       ;;
   esac
-  case $password in
-    /*) ;;
-    *) password=$root/$password ;;
-  esac
   # The caller's command is meant from where the caller is.
   cd "$caller" || exit 1
-  exec_short -jar "$root/$server_jar" cluster upgrade "--password-file=$password" "$@"
+  exec_short -jar "$root/$server_jar" cluster upgrade "--password-file=$(absolute "$root" "$password")" "$@"
 }
 
 # cluster_replace NUMBER: stops a member, and starts it with the options that it had. It outlives this script.
@@ -206,26 +202,4 @@ cluster_replace() {
   (trap '' HUP && exec_member "$number" "$@") </dev/null >>"$run/member-$number.log" 2>&1 &
   remember "member-$number" "$!"
   say "member-$number writes to $run/member-$number.log from now on; 'bin/roster stop' stops it"
-}
-
-join_token() {
-  case ${1-} in
-    '') set -- join-token ;;
-    -*) usage_error 'join-token takes the name of a file, and nothing else' ;;
-  esac
-  operator_command join-token "$@"
-}
-
-master_key() {
-  case ${1-} in
-    '') set -- master-key ;;
-    -*) usage_error 'master-key takes the name of a file, and nothing else' ;;
-  esac
-  operator_command master-key "$@"
-}
-
-certificates() {
-  [ $# -ge 2 ] || usage_error 'certificates needs a folder and at least one host'
-  find_jdk
-  exec_short bin/lib/MemberCertificates.java "$@"
 }

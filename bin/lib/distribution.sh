@@ -5,8 +5,7 @@
 make_distribution() {
   case $#:${1-} in
     0:) destination=$root/target/packages ;;
-    1:/*) destination=$1 ;;
-    1:[!-]*) destination=$caller/$1 ;;
+    1:[!-]*) destination=$(absolute "$caller" "$1") ;;
     *) usage_error "package takes a folder or nothing, not '$*'" ;;
   esac
   build_server

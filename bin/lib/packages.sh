@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The packages that applications depend on. Read by bin/roster.
+# The packages that applications depend on. Read by bin/roster and build/release.
 
 # Maven adds the modules that these need.
 package_modules=roster-bom,registry-client-starter,registry-client-starter-boot3,registry-test
@@ -12,17 +12,14 @@ install_packages() {
       set -- install
       ;;
     1:[!-]*)
-      case $1 in
-        /*) destination=$1 ;;
-        *) destination=$caller/$1 ;;
-      esac
+      destination=$(absolute "$caller" "$1")
       { mkdir -p "$destination" 2>/dev/null && [ -w "$destination" ]; } || fail "cannot write into the folder $destination"
       set -- -Dmaven.install.skip "-DaltDeploymentRepository=roster::$(file_url "$destination")" deploy
       ;;
     *) usage_error "install takes a folder or nothing, not '$*'" ;;
   esac
   find_jdk
-  mkdir -p "$state"
+  lock_build
   : >"$state/built-packages.started"
   maven packages "the packages for $destination" -Ppackages -pl "$package_modules" -am "$@"
   # The server was built too, so 'start' need not. A stamp that still holds stays: a newer one has the server unpacked again.
@@ -30,13 +27,14 @@ install_packages() {
   if changed_since "$state/built-server" $server_sources; then
     mv "$state/built-packages.started" "$state/built-server"
   fi
+  unlock_build
   say "$destination now has version $(project_version) of these packages, in the group dev.roster:"
   cat <<'TEXT'
   roster-bom                     the versions of the others
   registry-client-starter        for Spring Boot 4.0 to 4.2
   registry-client-starter-boot3  for Spring Boot 3.5
   registry-client, registry-api  for Java without Spring
-  registry-test                  for tests; it starts registry-server, which includes admin-ui
+  registry-test                  for tests; it starts registry-server, which comes with its modules and admin-ui
 TEXT
   case $destination in
     /*) say "a pom finds them with <repository><id>roster</id><url>$(file_url "$destination")</url></repository>" ;;

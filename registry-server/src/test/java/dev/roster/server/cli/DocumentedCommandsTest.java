@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,17 +19,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 
-/** What {@code bin/roster help} and the documents say of commands is what the commands take. */
+/** The documents show commands as they are. {@code bin/roster} prints its help from the reference. */
 class DocumentedCommandsTest {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path REFERENCE = PROJECT.resolve("docs/reference/commands.md");
     private static final Pattern CALL = Pattern.compile("bin/roster ([a-z-]+(?:[ \\n]+[^`#&\\n]*)?)");
-    private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z][a-z-]+)(.*(?:\\n   .*)*)");
     private static final String QUOTED = "\\$\\([^)]*\\)|\"[^\"]*\"|(?<==)'[^']*'";
 
     /** What the launcher does by itself to its three members. */
     private static final Predicate<String> LAUNCHERS = Pattern.compile("^\\s*cluster(?!\\s+upgrade)").asPredicate();
-    private static final Pattern OPTION = Pattern.compile("--[a-z][a-z.-]+");
 
     private final PrintStream silent = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
     private final CommandLine commands = commands();
@@ -57,24 +54,6 @@ class DocumentedCommandsTest {
         }
         found.add(Files.readString(PROJECT.resolve("README.md")));
         return found;
-    }
-
-    @Test
-    void launcherListsEachCommandWithOptionsThatItHas() throws IOException {
-        String usage = Files.readString(PROJECT.resolve("bin/roster")).split("TEXT'?\n")[1];
-        List<MatchResult> listed = LISTED.matcher(usage).results().filter(entry -> !LAUNCHERS.test(entry.group()))
-                .toList();
-
-        for (CommandLine command : commands.getSubcommands().values()) {
-            List<MatchResult> own = listed.stream().filter(entry -> entry.group(1).equals(command.getCommandName()))
-                    .toList();
-            assertThat(own).as(command.getCommandName()).isNotEmpty();
-            String said = own.stream().map(MatchResult::group).collect(Collectors.joining("\n"));
-            assertThat(List.of(said.split("[ |\\n]+"))).containsAll(command.getSubcommands().keySet());
-            assertThat(OPTION.matcher(said).results().map(MatchResult::group))
-                    .allSatisfy(option -> assertThat(Stream.concat(Stream.of(command), all(command)))
-                            .anyMatch(taker -> taker.getCommandSpec().findOption(option) != null));
-        }
     }
 
     @Test

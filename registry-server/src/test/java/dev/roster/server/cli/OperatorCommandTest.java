@@ -73,6 +73,8 @@ class OperatorCommandTest {
     @CsvSource(delimiter = '|', value = {"backup x --url|backup wants a value for --url",
             "backup x --overwrite=maybe|has an invalid value for option '--overwrite': 'maybe' is neither true nor false",
             "members add|members add wants one name", "secrets|wants one of [keys, rotate, rotate-master]",
+            "backup|backup wants one file", "restore --roster.data-dir=x|restore wants one file",
+            "join-token --loud|does not know '--loud'", "render|render wants one folder",
             "members d|wants nothing, or one of [add, lead, promote, remove]",
             "force-new-cluster now|wants nothing but its options"})
     void saysWhatIsMissingOrTooMuch(String line, String why) {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A folder that looks to the launcher like a clone. {@code mvnw} in it adds a line to the file {@code builds} and makes an empty
- * jar, or fails if there is a file {@code broken}. Its JDK's {@code java} runs until it is stopped, or ends at once with the
- * exit code that a file {@code exit-code} holds.
+ * jar; it waits while there is a file {@code slow}, and fails if there is a file {@code broken}. Its JDK's {@code java}
+ * prints its arguments and directory and runs until it is stopped, or ends at once with the code in {@code exit-code}.
  */
 final class LauncherProject implements AutoCloseable {
 
@@ -30,15 +30,18 @@ final class LauncherProject implements AutoCloseable {
         copy("pom.xml");
         copy(".mvn/maven.config");
         copy("registry-server/jvm.options");
+        copy("docs/reference/commands.md");
         for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages",
-                "distribution")) {
+                "distribution", "commands", "help")) {
             copy("bin/lib/" + part + ".sh");
         }
-        for (var module : List.of("registry-api", "registry-client", "admin-ui", "registry-server")) {
+        for (var module : List.of("registry-api", "registry-client", "admin-ui", "registry-server",
+                "registry-server/store")) {
             write(module + "/src/main/java/Some.java", "class Some {}");
         }
         script("mvnw", """
                 echo "$*" >>builds
+                while [ -f slow ]; do sleep 0.1; done
                 if [ -f broken ]; then
                   echo '[ERROR] broken on purpose'
                   exit 1
@@ -56,7 +59,7 @@ final class LauncherProject implements AutoCloseable {
                     exit
                     ;;
                   *AOTCacheOutput*) exit ;;
-                  *' join-token '*)
+                  *' join-token data/'*)
                     for file in "$@"; do :; done
                     mkdir -p "$(dirname "$file")"
                     echo "made $file" | tee -a tokens >"$file"
@@ -65,7 +68,7 @@ final class LauncherProject implements AutoCloseable {
                 esac
                 [ ! -f exit-code ] || exit "$(cat exit-code)"
                 trap 'exit 143' TERM
-                echo "started with $*"
+                printf 'started with %s\\nin %s.\\n' "$*" "$(pwd -P)"
                 while :; do sleep 0.1; done
                 """);
     }
@@ -119,10 +122,16 @@ final class LauncherProject implements AutoCloseable {
 
     /** Starts {@code bin/roster} with its output in a file of its own. */
     Running start(String... arguments) {
-        var command = new ArrayList<>(List.of("bin/roster"));
+        return startIn(".", arguments);
+    }
+
+    /** Starts {@code bin/roster} from a folder of the clone. */
+    Running startIn(String directory, String... arguments) {
+        var command = new ArrayList<>(List.of(folder.resolve("bin/roster").toString()));
         command.addAll(List.of(arguments));
         var output = "output-" + started.size();
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+        var builder = new ProcessBuilder(command).directory(folder.resolve(directory).toFile())
+                .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(output).toFile());
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().remove("ROSTER_DATA");

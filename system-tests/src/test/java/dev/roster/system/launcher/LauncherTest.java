@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,8 +39,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "sing", "start quickly", "start --loud", "cluster dance", "cluster kill 4",
-            "cluster --server.port=1", "samples now", "certificates here", "join-token --loud", "backup",
-            "restore --roster.data-dir=x"})
+            "cluster --server.port=1", "samples now", "certificates here", "sing --help"})
     void refusesWhatItDoesNotUnderstand(String arguments) {
         var call = project.run(arguments.isEmpty() ? new String[0] : arguments.split(" "));
 
@@ -67,26 +67,6 @@ class LauncherTest {
     }
 
     @Test
-    void asksTheServersJarWhatItsCommandsTake() {
-        var help = project.start("config", "import", "--help");
-        help.awaitOutput("started with");
-
-        assertThat(help.output()).contains("-exec.jar config import --help");
-        assertThat(project.run("cluster", "--help").output()).startsWith("Usage: bin/roster");
-    }
-
-    @Test
-    void takesOptionsWithASpace() {
-        var backup = project.start("backup", "one.backup", "--ca-file", "ca.crt", "--url", "https://localhost:7410",
-                "--token-file", "/etc/token");
-        backup.awaitOutput("started with");
-
-        assertThat(backup.output())
-                .containsPattern(
-                        "one.backup --ca-file=/\\S+/ca.crt --url https://localhost:7410 --token-file=/etc/token\\n");
-    }
-
-    @Test
     void saysInOneLineThatThereIsNoJdk() {
         project.write("bin/lib/jdk.sh", project.read("bin/lib/jdk.sh").replace("required_jdk=25", "required_jdk=99"));
 
@@ -104,32 +84,6 @@ class LauncherTest {
 
         assertThat(server.output()).contains("@registry-server/jvm.options", "--roster.data-dir=data",
                 "--server.port=7999");
-    }
-
-    @Test
-    void handsBackupsOverToTheServersJar() {
-        var backup = project.start("backup", "one.backup", "--url=https://localhost:7410", "--ca-file=ca.crt");
-        backup.awaitOutput("started with");
-        var restore = project.start("restore", "/else/where.backup", "--roster.data-dir=new");
-        restore.awaitOutput("started with");
-        var restoreByDefault = project.start("restore", "one.backup");
-        restoreByDefault.awaitOutput("started with");
-
-        assertThat(backup.output()).containsPattern("-exec.jar backup /\\S+/one.backup --url=https://localhost:7410"
-                + " --ca-file=/\\S+/ca.crt --password-file=data/admin-password");
-        assertThat(restore.output()).contains("-exec.jar restore /else/where.backup --roster.data-dir=new");
-        assertThat(restoreByDefault.output()).contains("/one.backup --roster.data-dir=data");
-    }
-
-    @Test
-    void makesAJoinTokenWhereTheCallerIs() {
-        project.run("join-token");
-        project.run("join-token", "/dev/null");
-        project.run("join-token", "some/token");
-
-        assertThat(project.read("tokens").lines()).hasSize(3).first().asString().endsWith("/join-token");
-        assertThat(project.read("tokens").lines()).element(1).isEqualTo("made /dev/null");
-        assertThat(project.read("some/token")).startsWith("made /").endsWith("/some/token\n");
     }
 
     @Test
@@ -173,6 +127,45 @@ class LauncherTest {
         project.delete("admin-ui/src/main/java/Some.java");
         project.run("start");
         assertThat(project.builds()).as("a source was removed").isEqualTo(3);
+
+        project.write("registry-server/store/src/main/java/Some.java", "class Some { }");
+        project.run("start");
+        assertThat(project.builds()).as("a source in a module of the server was changed").isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"members", "build", "install"})
+    void waitsForTheBuildOfAnotherLauncher(String command) {
+        var first = startSlowBuild(command);
+
+        var second = project.start("start");
+        second.awaitOutput("waiting for another bin/roster");
+        project.delete("slow");
+
+        second.awaitOutput("started with");
+        first.awaitOutput("built in");
+        assertThat(project.builds()).isEqualTo(1);
+    }
+
+    @Test
+    void aKilledLauncherHoldsTheLockUntilItsMavenEnds() {
+        var first = startSlowBuild("start");
+        first.signal("KILL");
+        first.exitCode();
+
+        var second = project.start("start");
+        second.awaitOutput("waiting for another bin/roster");
+        assertThat(project.builds()).isEqualTo(1);
+        project.delete("slow");
+
+        second.awaitOutput("started with");
+    }
+
+    private LauncherProject.Running startSlowBuild(String command) {
+        project.write("slow", "");
+        var launcher = project.start(command);
+        await().atMost(Duration.ofMinutes(1)).until(() -> project.builds() == 1);
+        return launcher;
     }
 
     @Test

@@ -1,0 +1,108 @@
+package dev.roster.system.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code bin/roster} hands over to the server's jar when it is called from another folder, and its help. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
+class LauncherCommandsTest {
+
+    private LauncherProject project;
+    private Path clone;
+
+    @BeforeEach
+    void makeProject(@TempDir Path folder) throws IOException {
+        clone = folder.toRealPath();
+        project = new LauncherProject(clone);
+        project.write("caller/token", "");
+    }
+
+    @AfterEach
+    void stopAll() {
+        project.close();
+    }
+
+    /** Returns the output of a call from the folder {@code caller}, with CLONE for the path of the clone. */
+    private String call(String arguments) {
+        var call = project.startIn("caller", arguments.split(" "));
+        call.awaitOutput("\nin ");
+        return call.output().replace(clone.toString(), "CLONE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup one.backup, --password-file=CLONE/data/admin-password",
+            "backups take --to=here, --password-file=CLONE/data/admin-password",
+            "config order orders, --password-file=CLONE/data/admin-password",
+            "config order --profiles=prod, --password-file=CLONE/data/admin-password",
+            "render files, --password-file=CLONE/data/admin-password",
+            "app orders, --password-file=CLONE/data/admin-password",
+            "restore one.backup, --roster.data-dir=CLONE/data", "admin-password, --roster.data-dir=CLONE/data",
+            "backups list --from=here, ''", "join-token, ''", "master-key key, ''", "ready, ''",
+            "backup one.backup --roster.data-dir=/stopped, ''", "agent --roster.agent.servers=http://127.0.0.1:1, ''"})
+    void runsACommandWhereTheCallerIs(String arguments, String added) {
+        assertThat(call(arguments))
+                .contains(("-exec.jar " + arguments + " " + added).strip() + "\nin CLONE/caller.");
+    }
+
+    @Test
+    void createsCertificatesWhereTheCallerIs() {
+        assertThat(call("certificates tls localhost")).contains(".java tls localhost\nin CLONE/caller.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup x", "backups take", "members", "config export x", "secrets keys x", "audit verify",
+            "access list x", "app x", "render x", "doctor", "cluster upgrade --restart=x"})
+    void takesCredentialsFromTheCallersFolder(String command) {
+        project.write("token", "another one, in the clone");
+
+        assertThat(call(command + " --token-file=token --password-file password --ca-file ca.crt")).contains(
+                "--token-file=CLONE/caller/token --password-file=CLONE/caller/password --ca-file=CLONE/caller/ca.crt");
+    }
+
+    @Test
+    void stillFindsCredentialsThatAreOnlyInTheClone() {
+        project.write("data/member-2/admin-password", "");
+
+        assertThat(call("members --password-file=data/member-2/admin-password")).contains("using the one in CLONE",
+                "members --password-file=CLONE/data/member-2/admin-password\n");
+    }
+
+    @Test
+    void meansTheSameDataDirectoryInEveryCommand() {
+        assertThat(call("start --roster.data-dir=new")).contains("--roster.data-dir=new\nin CLONE.");
+        assertThat(call("doctor --roster.data-dir=new")).contains("--roster.data-dir=CLONE/new\nin CLONE.");
+        assertThat(call("restore x --roster.data-dir new")).contains("restore x --roster.data-dir=CLONE/new\n");
+    }
+
+    @Test
+    void showsTheHelpOfEveryCommandWithoutABuild() {
+        List<String> commands = project.read("docs/reference/commands.md").lines()
+                .filter(line -> line.startsWith("## ") && !line.equals("## cluster")).map(line -> line.substring(3))
+                .toList();
+        String usage = project.run("help").output();
+
+        assertThat(commands).hasSizeGreaterThan(30).allSatisfy(command -> {
+            var help = project.run((command + " --help").split(" "));
+            assertThat(help.exitCode()).isZero();
+            assertThat(help.output()).startsWith("Usage: bin/roster " + command + " ").doesNotContain("```")
+                    .contains("Example: bin/roster " + command);
+            assertThat(usage).contains("\n  " + command.split(" ")[0] + (command.contains(" ") ? " " : ""));
+        });
+        assertThat(
+                List.of("start", "cluster", "agent", "samples", "stop", "certificates", "build", "install", "package"))
+                .allSatisfy(command -> assertThat(project.run(command, "-h").output()).isEqualTo(usage));
+        assertThat(project.builds()).isZero();
+    }
+}
