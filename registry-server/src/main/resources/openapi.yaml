@@ -5077,7 +5077,7 @@ paths:
       tags: [cluster]
       summary: How near the members are to their limits
       description: >-
-        Asks all members, for two seconds at most, and needs no leader. Members that are away or run 0.1.0 are left out. Role reader.
+        Asks all members, for two seconds at most, and needs no leader. Members that are away or run release d517db3 are left out. Role reader.
       responses:
         '200':
           description: What each member uses

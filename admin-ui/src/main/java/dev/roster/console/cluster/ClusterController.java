@@ -57,7 +57,7 @@ class ClusterController {
     String show(@RequestParam(defaultValue = "") String backups, Rights rights, Api api, Model model) {
         rights.requireEverywhere(Role.READER);
         ClusterStatus cluster = api.ask(ApiCall.get("/cluster"), ClusterStatus.class);
-        // A server of 0.1.0 does not know the operation.
+        // Release d517db3 does not know the operation.
         List<MemberRow> rows = MemberRow.of(cluster,
                 api.find(ApiCall.get("/cluster/usage"), ClusterUsage.class, "not-found")
                         .map(ClusterUsage::members).orElse(List.of()));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param term Raft term
  * @param revision the last store revision that the answering member has applied
  * @param members all members, ordered by id
- * @param dataVersion newest data version that all members have agreed to write; null from servers of 0.1.0
+ * @param dataVersion newest data version that all members have agreed to write; null from release d517db3
  */
 public record ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
         List<Member> members, @Nullable Integer dataVersion) {
@@ -20,7 +20,7 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
         members = List.copyOf(members);
     }
 
-    /** Makes a status without a data version, as servers of 0.1.0 tell it. */
+    /** Makes a status without a data version, as release d517db3 reports it. */
     public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
             List<Member> members) {
         this(cluster, member, leader, term, revision, members, null);
@@ -34,7 +34,7 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param voter whether it has a vote; a learner takes the state from the leader and has none
      * @param reachable whether the answering member hears from it
      * @param version version of its program, null if it does not say
-     * @param dataVersion newest data version that it knows; null if it does not say: it is away, or a server of 0.1.0
+     * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
      * @param stalled whether it has stayed behind the leader for 10 s without progress; null from older servers
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,

@@ -12,7 +12,7 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
  */
 public record DataVersion(int number) implements Comparable<DataVersion> {
 
-    /** What Roster 0.1.0 reads. Its first servers report no version, so this is assumed when none is reported. */
+    /** What release d517db3 reads. It reports no version, so this is assumed when none is reported. */
     public static final DataVersion FIRST = new DataVersion(1);
 
     /** Introduced grants: roles in namespaces, groups, applications as callers, and the audit log that names them. */

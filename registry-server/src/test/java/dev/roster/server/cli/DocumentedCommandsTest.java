@@ -53,6 +53,7 @@ class DocumentedCommandsTest {
             }
         }
         found.add(Files.readString(PROJECT.resolve("README.md")));
+        found.add(Files.readString(PROJECT.resolve("CHANGELOG.md")));
         return found;
     }
 

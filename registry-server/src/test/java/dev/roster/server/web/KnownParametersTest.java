@@ -98,7 +98,7 @@ class KnownParametersTest extends ServerTest {
         assertThat(send(asAdmin(PLACE + "services/nobody/instances?tag=a&tag=b")).statusCode()).isIn(200, 404);
     }
 
-    /** All that registry-client 0.1.0 sends; {@code consistency} comes with whatever it reads. */
+    /** All that the client of d517db3 sends; {@code consistency} comes with whatever it reads. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             GET    | identity                                                              | consistency

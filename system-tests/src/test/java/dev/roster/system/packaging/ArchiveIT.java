@@ -78,6 +78,7 @@ class ArchiveIT {
     void hasLicencesAndAuthorities() {
         assertThat(home.resolve("LICENSE")).isNotEmptyFile();
         assertThat(home.resolve("NOTICE")).isNotEmptyFile();
+        assertThat(home.resolve("CHANGELOG.md")).isNotEmptyFile();
         assertThat(home.resolve("runtime/legal/java.base/LICENSE")).isNotEmptyFile();
         assertThat(home.resolve("runtime/lib/security/cacerts")).isNotEmptyFile()
                 .matches(file -> !Files.isSymbolicLink(file), "is no link out of the archive");

@@ -74,7 +74,7 @@ class AuditRetentionTest extends AuditFixture {
         assertThat(verify().flaw()).isNull();
     }
 
-    /** Servers of 0.1.0 search for what is too old by halves: it must all stand in front. */
+    /** Servers of d517db3 search for what is too old by halves: it must all stand in front. */
     @Test
     void storesWhatIsCarriedOnWithTimesThatRunInOrder() {
         AuditSealer strict = sealer(new AuditPolicy(100, Duration.ofDays(30)));

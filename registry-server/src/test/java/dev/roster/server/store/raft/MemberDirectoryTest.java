@@ -61,7 +61,7 @@ class MemberDirectoryTest {
         assertThatExceptionOfType(MemberStartException.class)
                 .isThrownBy(() -> MemberDirectory.open(temporary, "m2", new DataVersion(2)))
                 .withMessageContaining("this is m2");
-        assertThat(Files.readString(temporary.resolve("member"))).as("what servers of 0.1.0 look for")
+        assertThat(Files.readString(temporary.resolve("member"))).as("what servers of d517db3 look for")
                 .doesNotStartWith("format=1\n");
     }
 
