@@ -25,7 +25,7 @@ ENV JAVA_HOME=/opt/java \
 
 # 2. Apart by how often they change: libraries seldom, our classes always.
 FROM ${BASE:-minimal} AS layers
-COPY registry-server/target/registry-server-*-exec.jar /build/roster.jar
+COPY registry-server/target/registry-server-0.2.0-exec.jar /build/roster.jar
 WORKDIR /build/data
 RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layers", "--destination", "/build/layers"]
 

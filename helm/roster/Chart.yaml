@@ -2,7 +2,7 @@ apiVersion: v2
 name: roster
 description: Roster, a service registry and configuration center for Spring teams
 type: application
-# The chart moves with the server: both versions are the project's, and the build compares them.
+# The chart moves with the server: build/set-version sets both versions.
 version: 0.2.0
 appVersion: "0.2.0"
 kubeVersion: ">=1.25.0-0"

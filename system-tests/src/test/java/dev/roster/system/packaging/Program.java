@@ -13,7 +13,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -55,6 +57,14 @@ record Program(Process process, Path log) implements AutoCloseable {
         System.out.print(run(folder, PROJECT.resolve("packaging/make-packages"), JDK, SERVER_JAR, packages, kind));
         try (Stream<Path> files = Files.list(packages)) {
             return files.filter(file -> !file.toString().endsWith(".sha256")).findFirst().orElseThrow();
+        }
+    }
+
+    /** Copies files of the project to the same paths below a folder, with their permissions. */
+    static void copyFromProject(Path folder, List<String> files) throws IOException {
+        for (String file : files) {
+            Files.createDirectories(folder.resolve(file).getParent());
+            Files.copy(PROJECT.resolve(file), folder.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.system.JavaProcess;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,10 +16,9 @@ class OldJavaIT {
 
     @Test
     void saysWhichJavaTheServerNeeds(@TempDir Path directory) throws IOException, InterruptedException {
-        try (DirectoryStream<Path> jars = Files
-                .newDirectoryStream(Path.of("../registry-server/target").toAbsolutePath(), "*-exec.jar");
-                JavaProcess server = JavaProcess.start(17, directory,
-                        List.of("-jar", jars.iterator().next().toString()))) {
+        Path jar = Path.of("../registry-server/target",
+                "registry-server-" + System.getProperty("roster.version") + "-exec.jar").toAbsolutePath();
+        try (JavaProcess server = JavaProcess.start(17, directory, List.of("-jar", jar.toString()))) {
             assertThat(server.awaitExit()).isOne();
             assertThat(server.output()).contains("The Roster server needs Java 25 or newer, but this is Java 17 (")
                     .doesNotContain("Exception");
