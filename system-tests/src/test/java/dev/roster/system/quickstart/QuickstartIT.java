@@ -58,7 +58,8 @@ class QuickstartIT {
     private static void assertPackages(Path repository) throws IOException {
         Path group = repository.resolve("dev/roster");
         List<String> expected = Stream
-                .concat(LIBRARIES.stream(), Stream.of("roster-bom", "registry-server", "admin-ui")).toList();
+                .of(LIBRARIES, List.of("roster-bom", "registry-server", "admin-ui"), serverModules())
+                .flatMap(List::stream).toList();
         assertThat(Workspace.list(group)).map(path -> path.getFileName().toString())
                 .containsExactlyInAnyOrderElementsOf(expected);
 
@@ -66,7 +67,8 @@ class QuickstartIT {
             assertThat(file(group.resolve(artifact), ".pom")).content()
                     .contains("\n  <name>Roster ", "\n  <description>", "\n  <url>", "<licenses>", "<developers>",
                             "<scm")
-                    .doesNotContain("<parent>", "<repositories>", "<scope>import</scope>", "<scope>test</scope>");
+                    .doesNotContain("<parent>", "<repositories>", "<scope>import</scope>", "<scope>test</scope>",
+                            "${revision}");
         }
         String bom = Files.readString(file(group.resolve("roster-bom"), ".pom"));
         assertThat(bom).doesNotContainPattern("<groupId>(?!dev\\.roster<)");
@@ -79,6 +81,13 @@ class QuickstartIT {
         }
         assertThat(entries(file(group.resolve("registry-server"), "-exec.jar")))
                 .contains("BOOT-INF/classes/openapi.yaml");
+    }
+
+    /** The server's pom depends on them, so they are published with it. */
+    private static List<String> serverModules() throws IOException {
+        return Workspace.list(Path.of("..", "registry-server")).stream()
+                .filter(module -> Files.exists(module.resolve("pom.xml")))
+                .map(module -> "registry-server-" + module.getFileName()).toList();
     }
 
     private static Path file(Path artifact, String ending) throws IOException {
