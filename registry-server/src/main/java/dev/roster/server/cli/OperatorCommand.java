@@ -193,7 +193,7 @@ public final class OperatorCommand {
                 .map(known -> " (did you mean '" + known + "'?)").orElse("");
     }
 
-    /** The synopsis of {@code --help}: positional arguments first, where {@code bin/roster} looks for files. */
+    /** The synopsis of {@code --help}: positional arguments, then options. {@code bin/roster help} lists it. */
     private static final class Usage extends Help {
         Usage(CommandSpec command, ColorScheme colors) {
             super(command, colors);

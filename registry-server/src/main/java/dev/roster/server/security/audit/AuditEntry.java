@@ -77,7 +77,7 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
 
     /**
      * Returns the entry as it is carried forward: with the current time, and the original time among its targets.
-     * Servers of 0.1.0 find the oldest entries by binary search, and would drop recent ones if times were out of order.
+     * Release d517db3 finds the oldest entries by binary search, and would drop recent ones if times were out of order.
      */
     AuditEntry carriedOn(Instant now) {
         Map<String, String> marked = new TreeMap<>(target);
