@@ -13,8 +13,8 @@ import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the list of members that Atomix uses equal to the latest one in the {@link ConfigurationLedger}: the last list in this
- * member's log, or a later one that the leader has sent. Atomix 3.1.12 never returns to an earlier list.
+ * Keeps Atomix's member list equal to the latest one in the {@link ConfigurationLedger}: the last list in this member's
+ * log, or a later one that the leader has sent. Atomix 3.1.12 never rolls back to an earlier list.
  *
  * <p>Used by the Raft thread only.
  */
@@ -31,7 +31,7 @@ final class ActiveConfiguration {
         this.ledger = ledger;
     }
 
-    /** Returns what a member is in a list, or null if it is not in it. */
+    /** Returns a member's type in a list, or null if it is not listed. */
     static RaftMember.@Nullable Type typeOf(MemberId member, Iterable<RaftMember> list) {
         for (RaftMember listed : list) {
             if (listed.memberId().equals(member)) {
@@ -41,7 +41,7 @@ final class ActiveConfiguration {
         return null;
     }
 
-    /** Tells whether a member votes by the list in use. */
+    /** Returns whether a member is a voter in the active list. */
     boolean isVoter(MemberId member) {
         Configuration list = raft.getCluster().getConfiguration();
         return list != null && typeOf(member, list.members()) == RaftMember.Type.ACTIVE;
@@ -90,8 +90,8 @@ final class ActiveConfiguration {
     }
 
     /**
-     * Drops the lists whose entries were cut off, but not one that the present leader has sent. Until it has sent one, the lists
-     * that a snapshot stands for stay, since nothing would take their place.
+     * Drops the lists whose entries were truncated, except one sent by the current leader. Until that leader has sent a
+     * list, the lists covered by a snapshot stay, since nothing would replace them.
      */
     void cutAfter(long index) {
         long kept = termOfLastListReceived == raft.getTerm()

@@ -40,26 +40,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The durable engine: every command is on disk on a majority of the members, and applied here, before it is acknowledged.
- * One member alone is its own majority.
+ * The durable replicator: a command is acknowledged only after it is on disk on a majority of the members and applied
+ * locally. A standalone member is its own majority.
  */
 public final class AtomixReplicator implements Replicator {
 
-    /** What keys, values and leases may take by default, in a heap that has room for it. */
+    /** Default size limit for keys, values and leases, if the heap is large enough. */
     public static final long DEFAULT_STATE_BYTES = StateQuota.DEFAULT_BYTES;
 
-    /** Greatest limit of what they may take. */
+    /** Largest allowed state size limit. */
     public static final long MAX_STATE_BYTES = StateQuota.MAX_BYTES;
 
-    /** Least limit of what they may take. */
+    /** Smallest allowed state size limit. */
     public static final long MIN_STATE_BYTES = StateQuota.MIN_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(AtomixReplicator.class);
 
-    /** How often deadlines of commands and leases are looked at. */
+    /** How often command and lease deadlines are checked. */
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** Somebody has to make room first. */
+    /** Retry delay when the disk is full; an operator has to free space first. */
     private static final Duration DISK_RETRY = Duration.ofSeconds(30);
 
     private final RaftConfig config;
@@ -136,25 +136,25 @@ public final class AtomixReplicator implements Replicator {
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
     }
 
-    /** Opens the member with the default rules for holding expiry back. */
+    /** Starts the member with the default self-preservation rules. */
     public static AtomixReplicator start(RaftConfig config, BatchMachine machine, MeterRegistry meters,
             FatalHandler fatal) {
         return start(config, machine, HoldBackRules.DEFAULT, DEFAULT_STATE_BYTES, meters, fatal);
     }
 
-    /** Returns the largest limit of what keys, values and leases may take that fits a heap of this size. */
+    /** Returns the largest state size limit that fits a heap of this size. */
     public static long fittingStateBytes(long heap) {
         return StateQuota.fitting(heap);
     }
 
     /**
-     * Opens the member's data and port and begins to take part. Returns before there is a leader: commands wait for one.
+     * Opens the member's data and port and joins the cluster. Returns before there is a leader; commands wait for one.
      *
-     * @param holdBack when expiry of leases is held back
-     * @param maxStateBytes what keys, values and leases may take before new data is refused with
-     *     {@link dev.roster.server.store.StoreException.StateFullException}; {@link #MIN_STATE_BYTES} to {@link #MAX_STATE_BYTES}
+     * @param holdBack the self-preservation rules for lease expiry
+     * @param maxStateBytes size limit for keys, values and leases, from {@link #MIN_STATE_BYTES} to
+     *     {@link #MAX_STATE_BYTES}; beyond it, {@link dev.roster.server.store.StoreException.StateFullException}
      * @param fatal called when the member must stop
-     * @throws MemberStartException if the data can't be trusted, is in use, or the port is
+     * @throws MemberStartException if the data can't be trusted, or the data or the port is in use
      */
     public static AtomixReplicator start(RaftConfig config, BatchMachine machine, HoldBackRules holdBack,
             long maxStateBytes, MeterRegistry meters, FatalHandler fatal) {
@@ -162,14 +162,14 @@ public final class AtomixReplicator implements Replicator {
                 MemberNetwork.TCP, meters, fatal);
     }
 
-    /** Opens the member with the default rules, over a network of a test's own. */
+    /** Starts the member with the default rules on a test's network. */
     static AtomixReplicator start(RaftConfig config, BatchMachine machine, MemberNetwork network, MeterRegistry meters,
             FatalHandler fatal) {
         return start(config, machine, HoldBackRules.DEFAULT, DEFAULT_STATE_BYTES,
                 directory -> DiskWatch.of(directory, meters), network, meters, fatal);
     }
 
-    /** Opens the member with the default rules, on a disk whose room a test decides about, as the size of the state. */
+    /** Starts the member with the default rules; a test controls the free disk space and the state size limit. */
     static AtomixReplicator start(RaftConfig config, BatchMachine machine, long maxStateBytes, DiskWatch disk,
             MeterRegistry meters, FatalHandler fatal) {
         return start(config, machine, HoldBackRules.DEFAULT, maxStateBytes, directory -> disk, MemberNetwork.TCP,
@@ -223,7 +223,7 @@ public final class AtomixReplicator implements Replicator {
         try {
             disk.look();
             if (node.hasCaughtUp()) {
-                // Before, the state is one that was.
+                // Until then the local state is stale.
                 quota.look();
                 versions.tick();
             }
@@ -244,12 +244,12 @@ public final class AtomixReplicator implements Replicator {
                 regainVote();
             }
         } catch (RuntimeException e) {
-            // An exception would end the schedule without a word, and with it every deadline.
+            // An exception would silently cancel the schedule, and no deadline would be enforced.
             LOG.error("tick failed", e);
         }
     }
 
-    /** A member that had lost its data votes again when it is shown what it has proposed after that. */
+    /** A member that lost its data may vote again once it has applied an entry that it proposed after the loss. */
     private void regainVote() {
         proposing = true;
         var _ = proposer.barrier().whenComplete((shown, error) -> {
@@ -297,16 +297,16 @@ public final class AtomixReplicator implements Replicator {
         if (showsEverything()) {
             return CompletableFuture.completedFuture(null);
         }
-        // A barrier comes after what this member has proposed before, and shares the batch of what it proposes next.
+        // A barrier is ordered after this member's earlier proposals and shares a batch with its next ones.
         return proposer.hasCommands() || !node.hasCaughtUp() ? proposer.barrier() : reads.next();
     }
 
-    /** Alone, this member has applied everything before it acknowledges it: there is nobody else to ask. */
+    /** A standalone member applies every write before acknowledging it, so its reads need no barrier. */
     private boolean showsEverything() {
         return config.isStandalone() && node.hasCaughtUp() && !closing;
     }
 
-    /** Completes when all that was in the log before is applied here, whether it was known to be committed or not. */
+    /** Completes when all earlier log entries are applied locally, including those not yet known to be committed. */
     CompletableFuture<Void> logBarrier() {
         return proposer.barrier();
     }
@@ -331,7 +331,7 @@ public final class AtomixReplicator implements Replicator {
         return replica;
     }
 
-    /** Counts a decoded copy of some of the state against the limit. It is asked for each command, so it must be quick. */
+    /** Counts a decoded copy of part of the state against the limit. Called for each command, so it must be fast. */
     public void countCopy(LongSupplier bytes) {
         quota.countCopy(bytes);
     }
@@ -341,47 +341,47 @@ public final class AtomixReplicator implements Replicator {
         return quota.size();
     }
 
-    /** Returns how many bytes keys, values and leases may take. */
+    /** Returns the size limit for keys, values and leases, in bytes. */
     public long stateLimit() {
         return quota.limit();
     }
 
-    /** Returns how the leader judges leases; fails with a {@link dev.roster.server.store.StoreException} without one. */
+    /** Returns the leader's expiry state; {@link dev.roster.server.store.StoreException} if there is no leader. */
     public CompletableFuture<ExpiryState> expiryState() {
         return expiry.state();
     }
 
-    /** Has the leader end the leases that it holds back; returns how it judges leases then. */
+    /** Makes the leader expire the leases kept by self-preservation; returns the resulting expiry state. */
     public CompletableFuture<ExpiryState> releaseExpiry() {
         return expiry.release();
     }
 
-    /** Notes that clients can reach this member, as it is taken to be from the start: leases get a full period from then. */
+    /** Records that clients can reach this member (the initial assumption). Leases get a full TTL from now. */
     public void serve() {
         silence.serve();
         expiry.tellThatThisMemberServes();
     }
 
-    /** Notes that clients can't reach this member (yet, or any more): while it leads no lease ends for want of a keep-alive. */
+    /** Records that clients can't reach this member. While it leads, no lease expires for lack of a keep-alive. */
     public void ceaseToServe() {
         silence.cease();
     }
 
     /**
-     * Begins to answer questions of the other members.
+     * Registers a handler for requests from other members.
      *
-     * @param subject what the questions are about
-     * @param answer called with each question, by the executor
+     * @param subject the request type
+     * @param answer called on the executor for each request
      */
     public void answerPeers(String subject, UnaryOperator<byte[]> answer, Executor executor) {
         peerCalls.answer(subject, answer, executor);
     }
 
     /**
-     * Asks another member.
+     * Sends a request to another member.
      *
      * @param member its id
-     * @return fails with {@link dev.roster.server.store.StoreException.StoreUnavailableException} when it does not answer in time, or can't
+     * @return fails with {@link dev.roster.server.store.StoreException.StoreUnavailableException} on timeout or error
      */
     public CompletableFuture<byte[]> askPeer(String member, String subject, byte[] question, Duration timeout) {
         return peerCalls.ask(member, subject, question, timeout);
@@ -407,12 +407,12 @@ public final class AtomixReplicator implements Replicator {
         return node.lastApplied();
     }
 
-    /** Tells whether this member has applied all that was committed when it started, and goes on applying. */
+    /** Returns whether this member has applied everything committed at its start, and applying is not stuck. */
     public boolean hasCaughtUp() {
         return node.hasCaughtUp() && !applies.isStuck();
     }
 
-    /** Tells whether there is room for new data on the disk of this member. */
+    /** Returns whether this member's disk has space for new data. */
     public boolean hasRoom() {
         return disk.hasRoom();
     }
@@ -452,25 +452,25 @@ public final class AtomixReplicator implements Replicator {
     }
 
     /**
-     * Has the leader change who takes part, whichever member is asked.
+     * Requests a membership change from the leader; may be called on any member.
      *
-     * @return completed once it is committed; fails with {@link MembershipRefusedException} when it was not made, and with
-     *     {@link dev.roster.server.store.StoreException.StoreUnavailableException} when there is no leader, or none said in time what
-     *     became of it
+     * @return completes once the change is committed; fails with {@link MembershipRefusedException} if it is rejected,
+     *     and with {@link dev.roster.server.store.StoreException.StoreUnavailableException} if there is no leader or
+     *     the leader does not report the outcome in time
      */
     public CompletableFuture<Void> change(MembershipChange change) {
         return members.change(change);
     }
 
-    /** Has another voter lead if this member does; tells whether it does not lead then. */
+    /** Transfers leadership to another voter if this member leads; returns true if it does not lead afterwards. */
     public CompletableFuture<Boolean> resign() {
         return member().equals(leader().orElse(null)) ? members.resign() : CompletableFuture.completedFuture(true);
     }
 
     /**
-     * Writes a snapshot now and cuts off the log behind it, however short that is.
+     * Takes a snapshot now and compacts the log, however short the log is.
      *
-     * @return completed once both is done; fails when the snapshot could not be written, which changes nothing
+     * @return completes when both are done; fails, changing nothing, if the snapshot could not be written
      */
     public CompletableFuture<Void> takeSnapshot() {
         return node.takeSnapshot();

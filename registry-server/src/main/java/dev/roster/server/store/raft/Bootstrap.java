@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out what a member without data is: one of a new cluster, one that has lost its data, or one that was added to a
- * cluster.
+ * Determines the role of a member without data: founder of a new cluster, voter that has lost its data, or newly added
+ * learner.
  *
- * <p>It asks the others. If one of them has data, the cluster is not new, and that one says what this member is. If all of
- * them have none, it is. As long as neither is known it waits: two members that have nothing would otherwise elect one of
- * them, and if the third has what they have lost, lose it for good.
+ * <p>It queries the other members. If one has data, the cluster exists and that member reports the role. If none has
+ * data, the cluster is new. Until either is known it waits: otherwise two empty members could elect one of themselves
+ * and permanently discard the data that only the third still has.
  *
- * <p>A member that remembers a vote has not lost anything and does not ask: those that elected the first leader may be ended before
- * they have an entry, and would have no vote for ever if the leader's made them take themselves for such that have lost theirs.
+ * <p>A member with a persisted vote has lost nothing and skips this. The voters of the first election may stop before
+ * they have an entry; if the leader's entries made them assume data loss, they would never regain their votes.
  */
 final class Bootstrap {
 
@@ -30,7 +30,7 @@ final class Bootstrap {
 
     private static final long RETRY_MILLIS = 200;
 
-    /** How many times it asks before it says for what it waits: 3 s. */
+    /** Rounds before it logs what it is waiting for: 3 s. */
     private static final int SILENT_ROUNDS = 15;
 
     private final PeerStatusRpc inquiry;
@@ -45,11 +45,11 @@ final class Bootstrap {
     private int rounds;
 
     /**
-     * What was found.
+     * The result of the bootstrap.
      *
-     * @param cluster the cluster that this member is of
+     * @param cluster the cluster that this member belongs to
      * @param role a founder of a new cluster, a voter that has lost its data, or a learner
-     * @param configuration index of a committed list that has this member, 0 if none is known
+     * @param configuration index of a committed member list that includes this member, 0 if none is known
      */
     record Outcome(UUID cluster, Role role, long configuration) {
 
@@ -59,10 +59,10 @@ final class Bootstrap {
     }
 
     /**
-     * Makes it.
+     * Creates the bootstrap.
      *
-     * @param others all members that this one was told of, but itself
-     * @param stranger told of each answer of a member whose cluster does not know this one
+     * @param others the configured members, except this one
+     * @param stranger called for each response from a member whose cluster does not list this one
      */
     Bootstrap(PeerStatusRpc inquiry, MemberId self, ClusterIdentity identity, List<MemberId> others,
             ScheduledExecutorService timer, BiConsumer<UUID, MemberId> stranger) {
@@ -74,7 +74,7 @@ final class Bootstrap {
         this.stranger = stranger;
     }
 
-    /** Asks until it is known. */
+    /** Queries the other members until the outcome is known. */
     CompletableFuture<Outcome> find() {
         ask();
         return outcome;
@@ -110,7 +110,7 @@ final class Bootstrap {
         }
     }
 
-    /** All members find the same: one of them may have begun already, else the first one's proposal counts. */
+    /** All members choose the same id: one already adopted, or else the proposal of the first member by name. */
     private UUID newCluster() {
         for (PeerStatus other : withoutData.values()) {
             UUID begun = other.cluster();

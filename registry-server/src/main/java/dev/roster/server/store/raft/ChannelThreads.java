@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Threads of Netty that stop at once. Atomix 3.1.12 would let them wait for a quiet period of two seconds. */
+/** Makes Netty's event loops shut down at once. Atomix 3.1.12 would wait for a quiet period of two seconds. */
 final class ChannelThreads implements InvocationHandler {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);

@@ -24,19 +24,19 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last lists of members that this member was told of, synced before it says that it has them.
+ * The most recent member lists that this member has received, synced before it acknowledges them.
  *
- * <p>A member goes by the last list in its log, committed or not (Raft dissertation §4.1). Atomix 3.1.12 writes a list to disk
- * only when it is committed, so that a member that is started again goes by an older one, and may count a majority that is
- * none; its file is neither synced nor sealed. And it never goes back to the list before when the newer one is cut off its log, or
- * when the leader that told of it had not sent its entry yet and the next leader's log has another in its place.
+ * <p>A member uses the last list in its log, committed or not (Raft dissertation §4.1). Atomix 3.1.12 persists a list
+ * only on commit, so a restarted member uses an older one and may count a false majority; its file is neither synced
+ * nor checksummed. Atomix also never rolls back to the previous list when the newer one is truncated from the log, or
+ * when a leader sent the list but not yet its entry, and the next leader has another entry at that index.
  *
- * <p>The file is text: a CRC-32C of what follows, then a line for each list, {@code index term time id=TYPE …}. Used by the Raft
- * thread, but for {@link #open}.
+ * <p>The file is text: a CRC-32C of what follows, then a line for each list, {@code index term time id=TYPE …}. Used by
+ * the Raft thread, except for {@link #open}.
  */
 final class ConfigurationLedger {
 
-    /** Lists that may still be cut off: changes come one by one, each after the one before is committed. */
+    /** Enough for lists that may still be truncated: a change starts only after the previous one is committed. */
     private static final int KEPT = 8;
 
     private final Path file;
@@ -48,7 +48,7 @@ final class ConfigurationLedger {
     }
 
     /**
-     * Opens the file; there is none while the members are those of the beginning.
+     * Opens the file, which does not exist until the initial membership changes.
      *
      * @throws MemberStartException if it is damaged
      */
@@ -75,12 +75,12 @@ final class ConfigurationLedger {
                 MemberStartException.TAKE_STATE_ANEW, cause);
     }
 
-    /** Returns the list to go by, if there was ever another than that of the beginning. */
+    /** Returns the list to use; empty if the initial membership has never changed. */
     Optional<Configuration> latest() {
         return lists.isEmpty() ? Optional.empty() : Optional.of(lists.getLast());
     }
 
-    /** Notes the list that a member begins with, to which it goes back when the first change is taken back. */
+    /** Records the initial list, which is restored if the first change is rolled back. */
     void beginWith(Configuration list) {
         if (lists.isEmpty()) {
             lists.add(new Configuration(list.index(), list.term(), list.time(), copy(list.members())));
@@ -92,17 +92,17 @@ final class ConfigurationLedger {
         return lists.reversed().stream().filter(list -> list.index() < index).findFirst();
     }
 
-    /** Notes a list of the log, unless one with its index is known. Durable when it returns. */
+    /** Records a list from the log, unless one with its index is known. Durable when it returns. */
     void record(long index, long term, long time, Collection<RaftMember> members) {
         if (index > 0 && lists.stream().noneMatch(list -> list.index() == index)) {
             insert(new Configuration(index, term, time, copy(members)));
         }
     }
 
-    /** Notes a list that a leader has sent, with the term of that leader, in place of any with its index. Durable likewise. */
+    /** Durably records a list sent by a leader, with that leader's term, replacing any list with the same index. */
     void confirm(Configuration sent) {
         Configuration latest = lists.isEmpty() ? sent : lists.getLast();
-        // The list of the beginning needs no file as long as all members agree on it, and it is never cut off.
+        // The initial list needs no file as long as all members agree on it, and it is never truncated.
         if (sent.index() == 0 && (latest.index() > 0 || isSame(latest, sent))) {
             return;
         }
@@ -130,22 +130,22 @@ final class ConfigurationLedger {
         return list.members().stream().collect(Collectors.toMap(RaftMember::memberId, RaftMember::getType));
     }
 
-    /** Forgets the lists whose entries were cut off the log; returns whether there were any. */
+    /** Drops the lists whose entries were truncated from the log; returns whether there were any. */
     boolean cutAfter(long index) {
         return forget(list -> list.index() > index);
     }
 
     /**
-     * Forgets the lists that can't be in the log of a leader because its log goes on behind an index with a later term; returns
+     * Drops the lists that can't be in a leader's log because that log has a later term from an index on; returns
      * whether there were any.
      *
-     * @param index of the first entry that is known to be of the term, or of a later one
+     * @param index of the first entry that is known to be of this term or a later one
      */
     boolean outdatedFrom(long index, long term) {
         return forget(list -> list.index() >= index && list.term() < term);
     }
 
-    /** Forgets what was told of an entry that turns out to be another one; returns whether there was any such list. */
+    /** Drops a list, and all later ones, if the log has another entry at its index; returns whether it did. */
     boolean contradictedBy(Indexed<RaftLogEntry> entry) {
         boolean contradicted = lists.stream().filter(list -> list.index() == entry.index())
                 .anyMatch(

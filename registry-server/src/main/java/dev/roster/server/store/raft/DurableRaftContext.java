@@ -32,17 +32,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft state that is on disk before anybody is told.
+ * Raft state that is synced to disk before other members or clients learn of it.
  *
- * <p>Guards these defects of Atomix 3.1.12: {@code withFlushOnCommit} never reaches the journal, so the commit index is
- * raised here only after the log is synced (on a leader this precedes every acknowledgement, because commands are completed
- * by the commit index); followers answer appends before they are synced, for which {@link FollowerGuard} calls
- * {@link #syncLog}; the vote of a term is forgotten when a leader is found, for which the {@link VoteLedger} remembers; for
- * what it forgets when it cuts the log there is the {@link GuardedLogWriter}, for the end of the log the
- * {@link HighWaterMark}, for snapshots the {@link SyncedSnapshotStore}, for the order of commands {@link SequencedSessions}.
+ * <p>Guards against these defects of Atomix 3.1.12. {@code withFlushOnCommit} never reaches the journal, so the commit
+ * index is raised only after the log is synced (on a leader before any acknowledgement, since the commit index
+ * completes commands). Followers respond to appends before syncing, so {@link FollowerGuard} calls {@link #syncLog}. A
+ * term's vote is forgotten once a leader is found, so the {@link VoteLedger} keeps it. See also
+ * {@link GuardedLogWriter} (truncation), {@link HighWaterMark} (end of the log), {@link SyncedSnapshotStore}
+ * (snapshots) and {@link SequencedSessions} (order of commands).
  *
- * <p>Used by the Raft thread only, but for the constructor and what a {@link ReadIndex} asks. Atomix's constructor already asks for log and writer, so that
- * these are made when they are first asked for.
+ * <p>Used by the Raft thread only, except for the constructor and the calls of a {@link ReadIndex}. The log and its
+ * writer are created lazily, because Atomix's constructor already needs them.
  */
 final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
@@ -95,7 +95,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return log;
     }
 
-    /** Not asked for by Atomix's constructor. */
+    /** Not called by Atomix's constructor. */
     @Override
     public RaftSessionRegistry getSessions() {
         return sequencedSessions;
@@ -134,17 +134,17 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return getLogWriter().getLastEntry() == null;
     }
 
-    /** Tells whether this member has ever taken part: it has entries, or a snapshot. */
+    /** Returns whether this member has log entries or a snapshot. */
     boolean hasData() {
         return !isLogEmpty() || snapshots().getCurrentSnapshot() != null;
     }
 
-    /** Tells whether this member has applied what was committed when it started, and its state has what counts as applied. */
+    /** Returns whether everything committed at this member's start is applied, with no snapshot left to install. */
     boolean hasCaughtUp() {
         return getState() == State.READY && !snapshots().isToBeInstalled(getLastApplied());
     }
 
-    /** Tells whether this member remembers a vote: then it has lost nothing, though it may have no entry yet. */
+    /** Returns whether a vote is persisted. If so, this member has lost no data, even if it has no entry yet. */
     boolean hasVoted() {
         return votes.term() > 0;
     }
@@ -169,7 +169,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         getLogWriter().reset(snapshot.index() + 1);
     }
 
-    /** Only a follower's election timer asks, and stops for good unless this is 0 or the member has caught up. */
+    /** Only a follower's election timer calls this, and stops permanently unless it is 0 or the member caught up. */
     @Override
     public long getFirstCommitIndex() {
         return 0;
@@ -194,12 +194,12 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return abstention;
     }
 
-    /** Gives the vote back to a member that had lost its data, once that is safe. To be called when a leader's word is taken. */
+    /** Restores the vote of a member that lost its data, once that is safe. Call after accepting a leader's append. */
     void regainVote(AppendRequest request) {
         if (abstention.isOn() && abstention.mayEnd()) {
             remember(() -> {
                 if (votes.term() < request.term()) {
-                    // Whatever it had voted in this term before, the leader has it now.
+                    // Any lost vote in this term now counts as a vote for the leader.
                     votes.record(request.term(), request.leader().id());
                 }
                 abstention.end();
@@ -232,7 +232,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         leaderHeard.set(true);
     }
 
-    /** Notes whether another member says that it has what it was sent, or abstains. */
+    /** Records whether another member acknowledges what it was sent, or abstains. */
     void noteCounts(MemberId member, boolean counts) {
         if (counts) {
             abstaining.remove(member);
@@ -241,14 +241,14 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         }
     }
 
-    /** Tells whether what another member has counts, as far as this one, which leads, has heard. */
+    /** Returns whether another member's log counts toward a majority, as far as this leader knows. */
     boolean counts(MemberId member) {
         return !abstaining.contains(member);
     }
 
     /**
-     * Syncs the log unless nothing was appended since the last time. Every append, also one after a truncation, makes a new
-     * last entry object, so that its identity tells.
+     * Syncs the log unless nothing was appended since the last sync. Every append, even after a truncation, creates a
+     * new last entry object, so comparing identities is enough.
      */
     void syncLog() {
         Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
@@ -256,7 +256,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
             try {
                 metrics.recordSync(getLogWriter()::flush);
                 if (memberLog().hasSegmentAfter(lastSegment)) {
-                    // The name of a new file is in no file that was synced.
+                    // Syncing a new file does not sync its directory entry.
                     MemberDirectory.syncDirectory(getStorage().directory().toPath());
                     lastSegment = last.index();
                 }
@@ -271,8 +271,8 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     }
 
     /**
-     * Takes no entries of a leader any more. Atomix interrupts its threads when it closes, and who is interrupted while he
-     * writes leaves a closed file and a stack trace.
+     * Stops accepting entries from a leader. Atomix interrupts its threads when it closes, and an interrupted write
+     * leaves a closed file and a stack trace.
      */
     void end() {
         ending = true;
@@ -288,13 +288,13 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         mark.close();
     }
 
-    /** Returns the index of the list of members that this member goes by, 0 unless it knows that it is committed. */
+    /** Returns the index of the active member list, or 0 unless it is known to be committed. */
     long committedListIndex() {
         Configuration list = getCluster().getConfiguration();
         return list == null || list.index() > getCommitIndex() ? 0 : list.index();
     }
 
-    /** Where a batch stands that this member has appended as the leader. */
+    /** The position of a batch that this member appended as the leader. */
     private record Appended(long term, long index) {}
 
     @Override
@@ -326,7 +326,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
                 .filter(member -> member.getType() == RaftMember.Type.ACTIVE).map(RaftMember::memberId).toList());
     }
 
-    /** Ceases to lead, or to stand for election, if another member has a later term. On the Raft thread. */
+    /** Steps down as leader or candidate if another member has a later term. Call on the Raft thread. */
     void giveWay(long term) {
         if (term > getTerm() && (getRole() == RaftServer.Role.LEADER || getRole() == RaftServer.Role.CANDIDATE)) {
             setTerm(term);
@@ -341,17 +341,17 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     }
 
     /**
-     * Tells whether committed entries would be lost. A snapshot may stand for some that this log lacks, or has others for: those
-     * may go.
+     * Returns whether committed entries would be lost. Entries covered by a snapshot may be dropped: this log may lack
+     * them or hold different ones.
      *
      * @param last the last entry that stays in the log
-     * @param snapshot the last entry that the snapshot stands for
+     * @param snapshot the last entry that the snapshot covers
      */
     static boolean dropsCommitted(long last, long snapshot, long committed) {
         return Math.max(last, snapshot) < committed;
     }
 
-    /** What cutting the log means for the rest of this member. */
+    /** Keeps the rest of this member's state consistent with log appends and truncations. */
     private final class Guard implements GuardedLogWriter.Log {
 
         @Override
@@ -408,7 +408,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
                 lastBatch = new Appended(entry.entry().term(), entry.index());
             }
             if (getRole() == RaftServer.Role.LEADER && !getCluster().getRemoteMemberStates().isEmpty()) {
-                // Once it is on its way to the others: they and this member sync it at the same time.
+                // Sync after the entry is sent, so that the leader and the followers sync in parallel.
                 getThreadContext().execute(DurableRaftContext.this::syncLog);
             }
         }
@@ -453,7 +453,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         remember(() -> super.setLeader(leader));
     }
 
-    /** Writes what must not be forgotten. Atomix logs that it could not, and goes on without its timers. */
+    /** Runs a write of persistent state and stops on I/O errors. Atomix would log them and go on without timers. */
     void remember(Runnable write) {
         try {
             write.run();

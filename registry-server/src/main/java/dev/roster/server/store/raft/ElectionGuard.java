@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends and answers polls (pre-votes) and requests for votes, where Atomix 3.1.12 would do it wrong.
+ * Sends and handles polls (pre-votes) and vote requests, correcting defects of Atomix 3.1.12.
  *
  * <ul>
  * <li>A member whose whole log is in a snapshot votes and campaigns with the snapshot's last entry (Raft §5.4.1 and §7). Atomix
@@ -58,7 +58,7 @@ final class ElectionGuard {
         }
     }
 
-    /** Within half the election timeout: when the leader is gone, no member that polls after a whole one is held up. */
+    /** Uses half the election timeout, so that a poll sent a full timeout after the leader stops is never rejected. */
     private boolean hearsLeader() {
         return raft.getRole() == RaftServer.Role.LEADER || (raft.knownLeader() != null
                 && nanoTime.getAsLong() - leaderHeard < raft.getElectionTimeout().toNanos() / 2);
@@ -79,7 +79,7 @@ final class ElectionGuard {
             firstTermOfCandidacy = request.term();
         }
         if (!mayCampaign() || request.term() >= firstTermOfCandidacy + TERMS_OF_A_CANDIDACY) {
-            // Atomix gives up only when a majority has failed, and one other voter is none.
+            // Atomix gives up only when requests to a majority have failed, and one other voter is no majority.
             RaftRole candidate = raft.getRaftRole();
             raft.getThreadContext().execute(() -> {
                 if (raft.getRaftRole() == candidate && candidate.role() == RaftServer.Role.CANDIDATE) {
@@ -104,7 +104,7 @@ final class ElectionGuard {
 
     CompletableFuture<PollResponse> onPoll(PollRequest request) {
         if (areBothVoters(request.candidate())) {
-            // A follower in a later term rejects the list of members without saying why, and may be sent nothing else.
+            // A follower in a later term rejects the member list without a reason, and may be sent nothing else.
             raft.giveWay(request.term());
         }
         boolean accepted = request.term() >= raft.getTerm() && !hearsLeader()

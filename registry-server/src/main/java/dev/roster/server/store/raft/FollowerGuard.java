@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers a leader's requests, with what Atomix 3.1.12 leaves out.
+ * Handles a leader's requests, adding the checks that Atomix 3.1.12 omits.
  *
  * <ul>
  * <li>Entries and the list of members are acknowledged only when they are synced (Raft §5.3).
- * <li>Entries are taken only where they join the log; see {@link AppendAdmission}.
- * <li>What a member has that has lost its data does not count; see {@link NonVotingRecovery}.
+ * <li>Entries are accepted only if they connect to the log; see {@link AppendAdmission}.
+ * <li>Acknowledgements of a member that has lost its data do not count; see {@link NonVotingRecovery}.
  * <li>A leader or candidate steps down before it handles a request of a later term (Raft §5.1). Atomix adopts the term and goes
  * on leading in it. A request of an earlier term changes nothing; Atomix takes its list, and resets the election timer.
  * <li>A snapshot is put together from the pieces of one leader, and replaces a log that does not lead up to it (Raft §7).
@@ -72,7 +72,7 @@ final class FollowerGuard {
             }
             raft.syncLog();
             raft.regainVote(request);
-            // The leader sends on, but has nothing to count.
+            // The leader keeps sending, but does not count this member toward a majority.
             return raft.abstention().isOn() ? response(response.term(), true, 0) : response;
         }, raft.getThreadContext());
     }

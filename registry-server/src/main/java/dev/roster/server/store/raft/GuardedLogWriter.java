@@ -7,23 +7,23 @@ import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalSegmentDescriptor;
 
 /**
- * Writes the log, and sees to what Atomix 3.1.12 forgets when the end of it is cut off or a write fails.
+ * Writes the log, and handles what Atomix 3.1.12 misses when the log is truncated or a write fails.
  *
  * <ul>
- * <li>Readers read up to two of the largest entries ahead, past the entry at which they stand. When a follower cuts off
- * entries that its leader does not have (Raft §5.3) only readers that stand behind the cut are reset: one that stands
- * before it goes on with the entries that were cut off, so that a member that comes back applies what was never committed,
- * or finds nothing where the lengths differ and never applies anything again. Here {@link MemberLogReader} forgets.
- * <li>Cutting off zeroes a fixed stretch; entries beyond it come back when later ones happen to end where they begin. Here
- * all that follows is erased.
- * <li>A leader that has nothing before its first entry makes a follower throw its whole log away, also what the two share
- * and the follower has acknowledged. Here a log that joins stays, and its entries are compared one by one.
- * <li>A file system without room may write a part of an entry, and say so without an error, for which Atomix does not look:
- * it would be acknowledged torn. Here the member stops.
- * <li>After a write that failed half way the next one is appended behind the debris, where no reader gets to. Here the
+ * <li>Readers buffer up to two maximum-size entries ahead. When a follower truncates entries that its leader lacks
+ * (Raft §5.3), only readers past the truncation point are reset. The others return truncated entries, so a rejoining
+ * member applies uncommitted entries or, where the lengths differ, finds nothing and never applies anything again. Here
+ * {@link MemberLogReader} drops its buffer.
+ * <li>Truncation zeroes a fixed range; entries beyond it reappear when new ones happen to end where they begin. Here
+ * everything after the truncation point is erased.
+ * <li>A leader with nothing before its first entry makes a follower discard its whole log, including shared and
+ * acknowledged entries. Here a log that connects is kept, and its entries are compared one by one.
+ * <li>A full file system may write part of an entry and return a short count without an error. Atomix does not check
+ * the count and would acknowledge the torn entry. Here the member stops.
+ * <li>After a partly failed write, the next entry is appended after the remains, where no reader finds it. Here the
  * member stops.
- * <li>After a cut that failed half way the log takes itself for cut off when a leader asks again, though what was cut off may
- * still be on disk. Here the member stops.
+ * <li>After a partly failed truncation, the log treats a leader's retry as already done, although the entries may still
+ * be on disk. Here the member stops.
  * </ul>
  *
  * <p>Used by the Raft thread only.
@@ -44,7 +44,7 @@ final class GuardedLogWriter extends RaftLogWriter {
      */
     record End(long segment, long position) {
 
-        /** Returns how much was written since; a new file has had a header from the beginning. */
+        /** Returns the bytes written since an earlier position, without the header of a new file. */
         long bytesAfter(End before) {
             return position - (segment == before.segment ? before.position : JournalSegmentDescriptor.BYTES);
         }
@@ -94,7 +94,7 @@ final class GuardedLogWriter extends RaftLogWriter {
             log.appended(appended.cast());
             return appended;
         } catch (StorageException.TooLarge | StorageException.OutOfDiskSpace e) {
-            // Found out before anything was written.
+            // Thrown before anything was written.
             throw e;
         } catch (RuntimeException e) {
             log.failed(e);
@@ -141,26 +141,26 @@ final class GuardedLogWriter extends RaftLogWriter {
         writer.close();
     }
 
-    /** What else there is to do for the log. */
+    /** Callbacks to the owner of the log. */
     interface Log {
 
-        /** Returns the index of the first entry that the log has room for. */
+        /** Returns the index at which the log starts. */
         long firstIndex();
 
-        /** Tells whether a request to cut the log is obeyed now. */
+        /** Returns whether truncation is allowed now. */
         default boolean mayBeCut() {
             return true;
         }
 
         /**
-         * Called before entries are cut off.
+         * Called before entries are truncated.
          *
          * @param index the last entry that stays
-         * @throws IllegalStateException if others may count on those after it
+         * @throws IllegalStateException if other members may rely on the entries after it
          */
         void beforeCut(long index);
 
-        /** Called when entries have been cut off and nothing was written after. */
+        /** Called after a truncation, before the next write. */
         void afterCut(long index);
 
         /** Returns where the next entry goes. */
@@ -169,7 +169,7 @@ final class GuardedLogWriter extends RaftLogWriter {
         /** Called when an entry has been written, but not synced. */
         void appended(Indexed<RaftLogEntry> entry);
 
-        /** Called when an entry could not be written, or only a part of it, or entries could not be cut off for good. */
+        /** Called when a write failed or was partial, or a truncation could not be made durable. */
         void failed(RuntimeException cause);
     }
 }

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuardedMessaging extends NettyMessagingService {
 
-    /** For connecting, certificates, and a pause of the peer's JVM. A name lookup has as long again. */
+    /** Covers connecting, certificate checks and a pause of the peer's JVM. Applies separately to the name lookup. */
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(3);
 
     /** The timeout doubles with each handshake that exceeds it: cold JVMs on few cores would otherwise never finish one. */
@@ -103,7 +103,7 @@ final class GuardedMessaging extends NettyMessagingService {
         return verifier;
     }
 
-    /** Sets what is told, on an event loop, of each identity that a caller reports. */
+    /** Sets the listener that is called, on an event loop, with each identity that a caller reports. */
     void onCaller(Consumer<MemberIdentity> listener) {
         callers = listener;
     }

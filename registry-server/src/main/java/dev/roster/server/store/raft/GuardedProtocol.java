@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The protocol between members. It passes Raft's messages through the guards against the defects of Atomix 3.1.12, and adds no
- * message and no field: members of earlier versions take part.
+ * The protocol between members. It passes Raft messages through the guards against the defects of Atomix 3.1.12, and
+ * adds no message or field, so it is compatible with members of earlier versions.
  */
 final class GuardedProtocol extends RaftServerCommunicator {
 
@@ -46,7 +46,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
         this.wire = new RaftServerCommunicator(name, serializer, communication);
     }
 
-    /** Names the context of this member; requests that arrive before wait. The context's constructor takes the protocol. */
+    /** Sets the Raft context; earlier requests wait. Not in the constructor, since the context needs the protocol. */
     void bind(DurableRaftContext raft) {
         guards.complete(new Guards(raft, new ReplicationGuard(raft, wire), new FollowerGuard(raft),
                 new ElectionGuard(raft, wire, System::nanoTime), new LeadershipTransfer(raft)));
@@ -57,7 +57,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
         return guards.join().replication().append(member, request);
     }
 
-    /** Sends a {@link CommitAnnouncement}, whose refusal says nothing of what a member has: it may come late. */
+    /** Sends a {@link CommitAnnouncement}. It may arrive late, so a rejection implies nothing about the peer's log. */
     CompletableFuture<AppendResponse> announce(MemberId member, AppendRequest request) {
         return wire.append(member, request);
     }
@@ -99,7 +99,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
                 : notAMember());
     }
 
-    /** Only members of earlier versions ask. Atomix would add any member that does. */
+    /** Only members of earlier versions send join requests. Atomix would add any member that sends one. */
     @Override
     public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
         super.registerJoinHandler(request -> onRaftThread(guard -> guard.raft().getRole() == RaftServer.Role.LEADER
@@ -152,7 +152,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
                 guard -> guard.transfer().commandsMayPass().thenCompose(ended -> handler.apply(request))));
     }
 
-    /** A member that shuts down writes nothing more, and is silent: the leader learns the rest when the connection ends. */
+    /** During shutdown a member neither writes nor responds; the leader notices when the connection closes. */
     private <T> CompletableFuture<T> unlessEnding(Function<Guards, CompletableFuture<T>> action) {
         return onRaftThread(guard -> guard.raft().isEnding() ? new CompletableFuture<>() : action.apply(guard));
     }

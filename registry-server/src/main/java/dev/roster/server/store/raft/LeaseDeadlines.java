@@ -13,14 +13,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * When leases end, in the memory of the leader alone. Nothing here is logged: a keep-alive moves a deadline, and only the
- * end of a lease becomes a command. A new leader gives every lease a full period before it judges any.
+ * Lease deadlines, kept only in the leader's memory. A keep-alive moves a deadline without a log entry; only an expiry
+ * becomes a command. A new leader gives every lease a full TTL before it expires any.
  *
  * <p>Thread-safe.
  */
 final class LeaseDeadlines {
 
-    /** After so long leases are counted in any case, to know how many are punctual. */
+    /** Longest time between full counts, which refresh the number of punctual leases. */
     private static final Duration MAX_CALM = Duration.ofSeconds(10);
 
     private final ConcurrentHashMap<LeaseId, Deadline> deadlines = new ConcurrentHashMap<>();
@@ -31,8 +31,8 @@ final class LeaseDeadlines {
     private volatile int punctualCounted;
 
     /**
-     * Until then no lease that was there at the last count can be overdue, and none is ending; a hundred thousand need not be
-     * counted ten times a second.
+     * Until this time no lease of the last count can be overdue, and none is expiring. This avoids scanning a hundred
+     * thousand leases ten times a second.
      */
     private volatile long calmUntil;
 
@@ -41,10 +41,10 @@ final class LeaseDeadlines {
     private final AtomicLong shortestTtlNanos = new AtomicLong(MAX_CALM.toNanos());
 
     /**
-     * Makes an empty table.
+     * Creates an empty table.
      *
      * @param nanoTime a clock that never jumps, such as {@link System#nanoTime}
-     * @param punctual tells the leases whose end is never held back
+     * @param punctual selects the leases that are exempt from self-preservation
      */
     LeaseDeadlines(LongSupplier nanoTime, Predicate<LeaseId> punctual) {
         this.punctual = punctual;
@@ -52,14 +52,14 @@ final class LeaseDeadlines {
         this.calmUntil = nanoTime.getAsLong();
     }
 
-    /** Forgets everything and gives these leases a full period. */
+    /** Clears the table and gives these leases a full TTL. */
     void begin(Collection<Lease> leases) {
         deadlines.clear();
         calmUntil = nanoTime.getAsLong();
         leases.forEach(lease -> start(lease.id(), lease.ttl()));
     }
 
-    /** Gives every lease a full period from now, but those whose end is being proposed already. */
+    /** Gives every lease a full TTL from now, unless its expiry is already being proposed. */
     void restart() {
         long now = nanoTime.getAsLong();
         deadlines.replaceAll((id, deadline) -> deadline.ending
@@ -67,7 +67,7 @@ final class LeaseDeadlines {
                 : Deadline.fullPeriod(now, deadline.ttl));
     }
 
-    /** Gives every lease at least half a period from now, but those whose end is being proposed already. */
+    /** Gives every lease at least half its TTL from now, unless its expiry is already being proposed. */
     void extendToHalfPeriod() {
         long now = nanoTime.getAsLong();
         deadlines.replaceAll((id, deadline) -> deadline.ending || deadline.hasHalfPeriod(now)
@@ -76,9 +76,9 @@ final class LeaseDeadlines {
     }
 
     /**
-     * Makes up for a short stall. Every lease gets back the time for which the process was paused, up to a full period.
-     * One that has less than half a period then gets that, but only once between two keep-alives, so that recurring
-     * stalls cannot keep it for ever.
+     * Compensates for a short stall. Every lease gets back the time for which the process was paused, up to a full TTL.
+     * A lease with less than half its TTL left is then extended to half, but only once between two keep-alives, so that
+     * recurring stalls cannot keep it alive forever.
      */
     void extendAfterStall(Duration paused) {
         long now = nanoTime.getAsLong();
@@ -94,26 +94,26 @@ final class LeaseDeadlines {
         });
     }
 
-    /** Forgets everything: this member no longer judges. */
+    /** Clears the table: this member no longer expires leases. */
     void end() {
         deadlines.clear();
     }
 
-    /** Gives a lease a full period from now. */
+    /** Gives a lease a full TTL from now. */
     void start(LeaseId id, Duration ttl) {
         shortestTtlNanos.accumulateAndGet(ttl.toNanos(), Math::min);
         deadlines.put(id, Deadline.fullPeriod(nanoTime.getAsLong(), ttl));
     }
 
-    /** Forgets leases that have ended. */
+    /** Removes leases that have expired or been revoked. */
     void remove(Collection<LeaseId> ids) {
         ids.forEach(deadlines::remove);
     }
 
     /**
-     * Gives a lease a full period from now, unless its end is being proposed already.
+     * Gives a lease a full TTL from now, unless its expiry is already being proposed.
      *
-     * @return whether it was given one
+     * @return whether it was renewed
      */
     boolean renew(LeaseId id) {
         Deadline renewed = deadlines.computeIfPresent(id, (key, deadline) -> deadline.ending
@@ -131,11 +131,11 @@ final class LeaseDeadlines {
     }
 
     /**
-     * How many leases there are.
+     * Lease counts.
      *
-     * @param live those that are neither ending nor punctual
-     * @param overdue those of them whose time is over
-     * @param punctualOverdue punctual ones whose time is over
+     * @param live leases that are neither expiring nor punctual
+     * @param overdue live leases past their deadline
+     * @param punctualOverdue punctual leases past their deadline
      */
     record Census(int live, int overdue, int punctualOverdue) {}
 
@@ -174,11 +174,11 @@ final class LeaseDeadlines {
     }
 
     /**
-     * Returns leases whose time is over and marks them as ending, so that no keep-alive brings them back and they are not
-     * returned again.
+     * Returns overdue leases and marks them as expiring, so that no keep-alive renews them and they are not returned
+     * again.
      *
-     * @param limit most leases wanted
-     * @param punctualOnes whether those are wanted that are punctual, or the others
+     * @param limit maximum number of leases to return
+     * @param punctualOnes true for punctual leases only, false for the others only
      */
     List<LeaseId> takeExpired(int limit, boolean punctualOnes) {
         long now = nanoTime.getAsLong();
@@ -196,13 +196,13 @@ final class LeaseDeadlines {
         return expired;
     }
 
-    /** Tells whether the end of a lease is being proposed: not so of one that was granted anew under the same id. */
+    /** Returns whether a lease's expiry is being proposed; false for a lease granted again under the same id. */
     boolean isEnding(LeaseId id) {
         Deadline deadline = deadlines.get(id);
         return deadline != null && deadline.ending;
     }
 
-    /** Takes back that leases are ending, because their end could not be proposed; they are judged again at once. */
+    /** Clears the expiring mark after a failed proposal; the next check finds these leases overdue again. */
     void putBack(Collection<LeaseId> ids) {
         ids.forEach(id -> deadlines.computeIfPresent(id, (key, deadline) -> deadline.withEnding(false)));
     }
@@ -213,9 +213,9 @@ final class LeaseDeadlines {
     }
 
     /**
-     * When a lease ends.
+     * The deadline of a lease.
      *
-     * @param extended whether a stall has given it half a period since its last full one
+     * @param extended whether a stall has extended it to half its TTL since its last full TTL
      */
     private record Deadline(long nanos, Duration ttl, boolean ending, boolean extended) {
 

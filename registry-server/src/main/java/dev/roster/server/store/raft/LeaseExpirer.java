@@ -29,12 +29,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges leases while this member leads: notes keep-alives and proposes the end of leases whose time is over.
+ * Expires leases while this member leads: records keep-alives and proposes the expiry of overdue leases.
  *
- * <p>A member does not know at once that it leads no longer, and what it has proposed may reach the log through the leader
- * after it, which has taken keep-alives meanwhile. So who leads first claims the judgement in the log, with its term
- * ({@link ExpireLeases}), and begins when that is applied here: every earlier judgement is applied before, and what comes of one
- * afterwards does nothing. A leader that sees the claim of a later one ceases to judge.
+ * <p>A deposed leader does not notice at once, and its proposals may reach the log through its successor, which has
+ * accepted keep-alives meanwhile. So a new leader first writes a claim with its term to the log ({@link ExpireLeases})
+ * and starts once that is applied locally. An expiry from an earlier term is either applied before the claim or has no
+ * effect. A leader that sees a claim of a later term stops expiring leases.
  *
  * <p>Thread-safe.
  */
@@ -42,7 +42,7 @@ final class LeaseExpirer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseExpirer.class);
 
-    /** Leases ended by one command: a thousand instances of a crashed host go in one log entry. */
+    /** Leases expired by one command: a thousand instances of a crashed host fit in one log entry. */
     private static final int MAX_REVOKED_TOGETHER = 1024;
 
     private final StateMachine replica;
@@ -52,12 +52,12 @@ final class LeaseExpirer {
     private final LeaseGracePeriod silence;
     private final LeaseMetrics metrics;
 
-    /** Ends of leases that may come yet: nobody knows whether they are in the log. */
+    /** Expiry proposals with an unknown outcome; they may still be applied. */
     private final Queue<ExpireLeases> unresolved = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean claiming = new AtomicBoolean();
 
-    /** In which this member leads, 0 if it does not. Written under the lock. */
+    /** The term in which this member leads, 0 if it does not. Written under the lock. */
     private volatile long term;
 
     /** Whether the claim for the term is applied, and none for a later one. Written under the lock. */
@@ -75,9 +75,9 @@ final class LeaseExpirer {
     }
 
     /**
-     * Claims the judgement. Every lease gets a full period when it begins.
+     * Claims lease expiry for this term. Every lease gets a full TTL when the claim is applied.
      *
-     * @param newTerm in which this member leads
+     * @param newTerm the term in which this member leads
      */
     void lead(long newTerm) {
         synchronized (this) {
@@ -87,7 +87,7 @@ final class LeaseExpirer {
         claim();
     }
 
-    /** Ceases to judge. */
+    /** Stops expiring leases. */
     synchronized void follow() {
         stop();
         term = 0;
@@ -101,7 +101,7 @@ final class LeaseExpirer {
         deadlines.end();
     }
 
-    /** Tells whether this member judges leases, as far as its replica shows. */
+    /** Returns whether this member is in charge of lease expiry, according to its replica. */
     boolean isLeading() {
         return judging;
     }
@@ -114,7 +114,7 @@ final class LeaseExpirer {
         }
     }
 
-    /** Gives leases a full period and returns those that this member does not know (yet, or any more). */
+    /** Gives leases a full TTL and returns those that are unknown to this member or already expiring. */
     List<LeaseId> renew(Collection<LeaseId> ids) {
         List<LeaseId> unknown = new ArrayList<>();
         for (LeaseId id : ids) {
@@ -130,19 +130,19 @@ final class LeaseExpirer {
         return deadlines.remaining(id);
     }
 
-    /** Returns how this member judges leases, as of the last look. */
+    /** Returns this member's expiry state as of the last tick. */
     ExpiryState state() {
         return judging ? holdBack.state() : ExpiryState.NONE;
     }
 
-    /** Ends what is held back, from the next look on. */
+    /** Expires the leases kept by self-preservation, starting with the next tick. */
     void release() {
         holdBack.release();
     }
 
     /**
-     * Proposes the end of leases whose time is over, unless so many are that it is held back, or nobody could be heard. To be
-     * called a few times a second.
+     * Proposes the expiry of overdue leases, unless self-preservation is active or keep-alives could not be received.
+     * Call a few times a second.
      */
     void tick() {
         long judgedIn = term;
@@ -166,9 +166,9 @@ final class LeaseExpirer {
             silence.forgetQuestion();
             return;
         }
-        // A silence has just ended by the majority's response. If each response is slow, there is no other.
+        // A majority's response has just ended the silence. Asking again would start another if responses are slow.
         if ((!wasSilent && !silence.hasMajority()) || silence.isOn()) {
-            // Asked again: the process may have stood still since, which makes all leases overdue.
+            // isOn() is checked again: the process may have paused since, which makes all leases overdue.
             return;
         }
         if (mayEnd) {
@@ -181,7 +181,7 @@ final class LeaseExpirer {
         }
     }
 
-    /** Gives clients time to be heard again if the silence is over; returns whether it is. */
+    /** If the silence is over, extends leases so that clients can renew them; returns whether it is over. */
     private boolean endSilence() {
         LeaseGracePeriod.Gap gap = silence.end();
         if (gap == null) {
@@ -201,7 +201,7 @@ final class LeaseExpirer {
             if (result instanceof LeasesRevoked revoked) {
                 metrics.recordExpired(revoked.ids().size());
             } else if (error instanceof OutcomeUnknownException) {
-                // They may end at any moment: a keep-alive must not be told that it was in time.
+                // They may expire at any moment, so a keep-alive must not succeed.
                 unresolved.add(expired);
             } else {
                 LOG.debug("{} expired leases could not be ended, trying again", expired.ids().size(), error);
@@ -229,7 +229,7 @@ final class LeaseExpirer {
         }
     }
 
-    /** What becomes of leases, for operators. All but the counter are 0 on a member that does not lead. */
+    /** Lease metrics. The gauges are 0 on a member that does not lead. */
     static final class LeaseMetrics {
 
         private final Counter expired;
@@ -237,7 +237,7 @@ final class LeaseExpirer {
         /**
          * Registers the metrics.
          *
-         * @param state what to show; never null
+         * @param state supplies the gauge values; never returns null
          */
         LeaseMetrics(MeterRegistry registry, Supplier<ExpiryState> state) {
             expired = Counter.builder("roster.lease.expired")

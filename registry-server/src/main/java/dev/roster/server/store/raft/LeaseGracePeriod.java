@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether those who keep leases alive can be heard by the leader. They can't while it does not serve them yet (or any more), while its
- * process stands still, and while it has no majority behind it, without which no keep-alive is acknowledged. What is not heard
- * then says nothing about a lease, so leases are extended once the silence is over: see {@link Gap}.
+ * Tracks silences: periods in which the leader cannot receive keep-alives because it does not serve clients, its
+ * process is paused, or it lacks the majority that acknowledging a keep-alive requires. A missing keep-alive then
+ * proves nothing, so leases are extended when the silence ends: see {@link Gap}.
  *
  * <p>{@link #serve}, {@link #cease}, {@link #followsAnother}, {@link #otherServes} and {@link #forgetQuestion} may be
- * called by any thread, {@link #beat} by one that does nothing else, the rest by the one that looks at leases.
+ * called by any thread, {@link #beat} by a dedicated thread, the rest by the thread that checks leases.
  */
 final class LeaseGracePeriod {
 
-    /** Shorter ones are within what the shortest time to live must bear. */
+    /** Shorter silences are ignored; even the shortest TTL must tolerate them. */
     static final Duration LONGEST_UNNOTICED = Duration.ofSeconds(1);
 
     /** After a silence this long, requests have timed out and clients have to reconnect. */
@@ -48,18 +48,18 @@ final class LeaseGracePeriod {
     private long pauseCountedUntil;
 
     /**
-     * A silence that is over.
+     * A silence that has ended.
      *
-     * @param outage whether clients have to reconnect, and need a full period; otherwise it was a short stall
-     * @param paused for how much of it the process stood still
+     * @param outage whether clients have to reconnect and need a full TTL; otherwise it was a short stall
+     * @param paused how long the process was paused during it
      */
     record Gap(boolean outage, Duration paused) {}
 
     /**
-     * Makes one that is over.
+     * Creates a tracker with no silence in progress.
      *
-     * @param majority answers once a majority follows this member
-     * @param nanoTime a clock that never jumps
+     * @param majority completes once a majority confirms this member as the leader
+     * @param nanoTime a monotonic clock
      */
     LeaseGracePeriod(Supplier<CompletableFuture<Void>> majority, LongSupplier nanoTime) {
         this.majority = majority;
@@ -69,7 +69,7 @@ final class LeaseGracePeriod {
         this.pauseCountedUntil = beatAt;
     }
 
-    /** Notes that this member can be reached by those who keep leases alive. */
+    /** Records that clients can reach this member. */
     synchronized void serve() {
         servingSince = nanoTime.getAsLong();
         portWasClosed = true;
@@ -77,17 +77,17 @@ final class LeaseGracePeriod {
         serving = true;
     }
 
-    /** Notes that this member can't be reached by them. */
+    /** Records that clients can't reach this member. */
     void cease() {
         serving = false;
     }
 
-    /** Notes that another member leads. So the cluster runs, and a member that starts from now on is not part of its start. */
+    /** Records that another member leads. The cluster is then running, so later starts are not part of its startup. */
     void followsAnother() {
         hasFollowed = true;
     }
 
-    /** Notes that another member can be reached from now on; some may know no other. */
+    /** Records that another member has begun to serve; some clients may know only that member. */
     void otherServes() {
         if (!hasFollowed && nanoTime.getAsLong() - servingSince < STARTED_TOGETHER.toNanos()) {
             otherServes.set(true);
@@ -100,8 +100,8 @@ final class LeaseGracePeriod {
     }
 
     /**
-     * Notes that the process runs; to be called ten times a second. Who looks at leases also looks at the disk and asks others, so
-     * that a look that comes late says little.
+     * Records that the process is running; call ten times a second. The thread that checks leases also checks the disk
+     * and calls other members, so a late check is no evidence of a pause.
      */
     void beat() {
         noticeStandstill();
@@ -119,9 +119,9 @@ final class LeaseGracePeriod {
         }
     }
 
-    /** Tells whether nobody is heard, so that nothing may be judged. */
+    /** Returns whether a silence is in progress, during which no lease may expire. */
     boolean isOn() {
-        // After a standstill this thread may run before the one that beats.
+        // After a pause this thread may run before the one that calls beat().
         noticeStandstill();
         return on || !serving;
     }
@@ -143,15 +143,15 @@ final class LeaseGracePeriod {
         }
     }
 
-    /** Drops the question of {@link #hasMajority}: its outcome says nothing about a later time or term. */
+    /** Discards the pending check of {@link #hasMajority}: its result is not valid for a later time or term. */
     void forgetQuestion() {
         asked = null;
     }
 
     /**
-     * Asks the others whether they follow this member.
+     * Checks, without blocking, whether a majority still follows this member.
      *
-     * @return whether they have said so; if they take too long, the silence begins
+     * @return whether a majority has confirmed it; a slow or failed check starts a silence
      */
     boolean hasMajority() {
         CompletableFuture<Void> answer = asked;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls members on their own port, for a process that has their certificate and is no member. Each method waits for its answer. */
+/** A blocking client of the member port, for a process that has the members' certificate but is not a member. */
 public final class MemberPort implements Shrinking.Calls, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberPort.class);
@@ -31,7 +31,7 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
     private static final Duration QUESTION = Duration.ofSeconds(3);
     private static final Duration CHANGE = Duration.ofSeconds(10);
 
-    /** Longer than a member takes that leaves: its notice, and what is left to answer. */
+    /** Longer than a graceful leave takes: the notice period plus the requests in flight. */
     private static final Duration LEAVING = Duration.ofSeconds(40);
 
     private final GuardedMessaging messages;
@@ -43,10 +43,10 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
     }
 
     /**
-     * Opens it. Atomix can't send without listening, so it takes a free port of loopback, where nothing is answered.
+     * Opens the client. Atomix can't send without listening, so it binds a free loopback port that serves nothing.
      *
-     * @param tls null for members without
-     * @param scratch where the certificates stand for a moment
+     * @param tls null if the members do not use TLS
+     * @param scratch directory for temporary key store files
      */
     public static MemberPort open(@Nullable MemberTls tls, Path scratch) throws IOException {
         String loopback = InetAddress.getLoopbackAddress().getHostAddress();

@@ -20,26 +20,26 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells operators which members this one cannot reach, which are stalled, and that there is no leader: one line in the
- * log when it is so, one when it is over, and metrics. Brief interruptions are ignored, and a flapping member
- * counts as unreachable until it is stable.
+ * Reports unreachable members, stalled members and a missing leader through metrics and the log: one line when the
+ * condition begins, one when it ends. Brief interruptions are ignored, and a flapping member counts as unreachable
+ * until it is stable.
  *
- * <p>Used by one thread; what metrics read may be read by any.
+ * <p>Used by one thread; any thread may read the metrics.
  */
 final class MemberReachability {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberReachability.class);
 
-    /** How often to look. */
+    /** Time between checks. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Longer than an election takes when all is well, and than a member is late that is only busy. */
+    /** Longer than a normal election, and than the delay of a member that is merely busy. */
     static final Duration PATIENCE = Duration.ofSeconds(4);
 
     /** Members that are started together need not be ready together. */
     static final Duration PATIENCE_AT_START = Duration.ofSeconds(20);
 
-    /** Looks in a row at which a member has to answer until it counts as back. */
+    /** Consecutive checks that a member must pass to count as reachable again. */
     private static final int STEADY = 3;
 
     private final String self;
@@ -60,12 +60,12 @@ final class MemberReachability {
     private volatile int unreachable;
 
     /**
-     * How a member stands, as this one sees it.
+     * A member's status as this member sees it.
      *
-     * @param voter whether a majority is one of members like it
+     * @param voter whether it is a voter
      * @param reached whether it can be reached; true for this member
-     * @param counts whether what it answers makes a majority, which it does not after it has lost its data
-     * @param lag committed entries that it lacks; NaN if this member does not know, since it does not lead
+     * @param counts whether its responses count toward a majority; false after it has lost its data
+     * @param lag committed entries that it lacks; NaN unless this member leads
      */
     record Entry(String member, boolean voter, boolean reached, boolean counts, double lag) {}
 
@@ -80,11 +80,11 @@ final class MemberReachability {
     }
 
     /**
-     * Makes it.
+     * Creates the monitor and registers its metrics.
      *
      * @param self the name of this member
-     * @param members all of them, with this one; empty while it has not joined a cluster
-     * @param leader who leads as far as this member knows, or null
+     * @param members all members, including this one; empty while it has not joined a cluster
+     * @param leader the leader as far as this member knows, or null
      * @param stalled the members that stay behind the leader without progress
      */
     MemberReachability(String self, Supplier<List<Entry>> members, Supplier<@Nullable String> leader,
@@ -113,7 +113,7 @@ final class MemberReachability {
         return leader.get() != null ? 0 : (nanoTime.getAsLong() - leaderSeen) / 1e9;
     }
 
-    /** Looks again, unless it has just done so. */
+    /** Runs a check, at most once per interval. */
     void look() {
         long now = nanoTime.getAsLong();
         if (now - lookedAt < INTERVAL.toNanos()) {
@@ -126,7 +126,7 @@ final class MemberReachability {
             Set<String> names = all.stream().map(Entry::member).collect(Collectors.toSet());
             absences.keySet().retainAll(names);
             toldOfStall.retainAll(names);
-            // This member logs its own stall with the reason, and of an absent one it is no news.
+            // This member logs its own stall with the reason, and unreachable members are reported as such.
             names.stream().filter(member -> !member.equals(self) && !absences.containsKey(member))
                     .forEach(member -> lookForStall(member, all));
             unreachable = (int) absences.values().stream().filter(absence -> absence.told).count();

@@ -40,7 +40,7 @@ final class MemberTransport extends AtomixCluster {
     /** Name in the handshake of a connection. */
     static final String CLUSTER = "roster";
 
-    /** How often members ask each other for a sign of life, for the list of members only: Raft has its own. */
+    /** Heartbeat interval of Atomix's membership protocol; Raft has its own heartbeats. */
     private static final Duration MEMBERSHIP_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(10);
@@ -66,7 +66,7 @@ final class MemberTransport extends AtomixCluster {
         }
     }
 
-    /** Returns a transport that is not started. Certificates stand in the directory while it starts. */
+    /** Returns an unstarted transport. Key store files exist in the directory only while it starts. */
     static MemberTransport create(RaftConfig config, Path directory, MemberNetwork network) {
         MemberAddress self = config.self();
         ClusterConfig cluster = new ClusterConfig();
@@ -96,7 +96,7 @@ final class MemberTransport extends AtomixCluster {
         if (tls == null) {
             return super.start();
         }
-        // Atomix reads the files while it starts; afterwards nobody needs them.
+        // Atomix reads the files only at startup.
         try (KeyStoreFiles files = KeyStoreFiles.write(tls, directory)) {
             messaging.setTlsConfig(files.tlsConfig());
             return super.start();
@@ -206,17 +206,17 @@ final class MemberTransport extends AtomixCluster {
         }
     }
 
-    /** By what members send messages to each other. */
+    /** The network over which members exchange messages. */
     @FunctionalInterface
     interface MemberNetwork {
 
-        /** One TCP port for each member; none for one on its own, which has nobody to talk to. */
+        /** One TCP port for each member; none for a standalone member. */
         MemberNetwork TCP = (config, address, messaging) -> config.isStandalone()
                 ? new LocalMessaging(address)
                 : new GuardedMessaging(new PeerVerifier(config.self(), config.members()), messaging);
 
         /**
-         * Returns the messages of one member, not started.
+         * Returns a member's messaging service, not yet started.
          *
          * @param address where the others reach it
          * @param messaging interface, port, time limits and, once they are known, certificates

@@ -24,36 +24,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes who takes part, on the leader. Only a change after which the members that answer are still a majority is begun, and
- * only when the one before is committed. A leader is never taken out of the list that it leads by: Atomix 3.1.12 would go on
- * counting its vote.
+ * Changes the membership, on the leader. A change starts only if the reachable members still form a majority afterwards
+ * and the previous change is committed. A leader is never removed while it leads: Atomix 3.1.12 would keep counting its
+ * vote.
  *
- * <p>Used by the Raft thread; futures are completed by it.
+ * <p>Used by the Raft thread, which also completes the futures.
  */
 final class Membership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    /** Entries that a learner may lack and still be given a vote: some are always on their way. */
+    /** Entries that a learner may lag by and still be promoted: some are always in flight. */
     static final long MOST_MISSING = 1024;
 
     private final RaftContext raft;
     private final Predicate<MemberId> reachable;
 
-    /** The leadership in which a change is under way. Atomix notes that only in a later task, when another may have begun. */
+    /** The leader role with a change in progress. Atomix records that in a later task, too late to block another. */
     private @Nullable RaftRole changing;
 
     /**
-     * Makes it.
+     * Creates the membership operations.
      *
-     * @param reachable whether another member answers, and what it answers counts
+     * @param reachable whether another member responds and counts toward a majority
      */
     Membership(RaftContext raft, Predicate<MemberId> reachable) {
         this.raft = raft;
         this.reachable = reachable;
     }
 
-    /** Makes a change; fails with {@link MembershipRefusedException} when it may not be made now. */
+    /** Adds a learner; fails with {@link MembershipRefusedException} if that is not allowed now. */
     CompletableFuture<Void> add(MembershipChange.AddLearner change) {
         if (find(change.member()).isPresent()) {
             return refused(Reason.EXISTS, change.member() + " is a member already");
@@ -64,7 +64,7 @@ final class Membership {
                 .build()));
     }
 
-    /** Makes a change; fails with {@link MembershipRefusedException} when it may not be made now. */
+    /** Promotes a learner to voter; fails with {@link MembershipRefusedException} if that is not allowed now. */
     CompletableFuture<Void> promote(MembershipChange.Promote change) {
         Optional<RaftMember> member = find(change.member());
         if (member.isEmpty()) {
@@ -90,7 +90,7 @@ final class Membership {
                 .build()));
     }
 
-    /** Makes a change; fails with {@link MembershipRefusedException} when it may not be made now. */
+    /** Removes a member; fails with {@link MembershipRefusedException} if that is not allowed now. */
     CompletableFuture<Void> remove(MembershipChange.Remove change) {
         Optional<RaftMember> member = find(change.member());
         if (member.isEmpty()) {
@@ -112,7 +112,7 @@ final class Membership {
         return make(change, leader -> leader.onLeave(LeaveRequest.builder().withMember(member.get()).build()));
     }
 
-    /** Returns the other voters that answer, first the one that lacks least of the log; none unless this member leads. */
+    /** Returns the other reachable voters, most up to date first; empty unless this member leads. */
     List<MemberId> successors() {
         return !raft.isLeader()
                 ? List.of()

@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a member with data was removed from its cluster, or its data is of another cluster than that of the
- * members it was told of, and stops it then. It asks each of the others until that one has said that it is of the same
- * cluster, and all of them when there has been no leader for a while.
+ * Stops a member with data if it was removed from its cluster, or its data belongs to another cluster than that of the
+ * configured members. It queries each other member until that member reports the same cluster, and all members when
+ * there has been no leader for a while.
  *
- * <p>Used by one thread, but for what the others say.
+ * <p>Used by one thread; responses are handled on others.
  */
 final class OutsiderWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutsiderWatch.class);
 
-    /** Some elections: longer than any of these takes when all is well. */
+    /** Long enough for several normal elections. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final PeerStatusRpc inquiry;
@@ -40,13 +40,13 @@ final class OutsiderWatch {
     private volatile boolean stopped;
 
     /**
-     * Makes it.
+     * Creates the watch.
      *
-     * @param others the members that this one knows, but itself
-     * @param cluster of which its data is
-     * @param left clusters from which its data was made by force, whose members may come back
-     * @param configuration index of the list of members that it goes by
-     * @param hasLeader whether it hears from a leader
+     * @param others the known members, except this one
+     * @param cluster the cluster that this member's data belongs to
+     * @param left clusters that its data was force-created from, whose members may come back
+     * @param configuration index of the active member list
+     * @param hasLeader whether this member hears from a leader
      */
     OutsiderWatch(PeerStatusRpc inquiry, Supplier<List<MemberId>> others, Supplier<UUID> cluster, List<UUID> left,
             LongSupplier configuration, BooleanSupplier hasLeader, LongSupplier nanoTime, FatalHandler fatal) {
@@ -61,7 +61,7 @@ final class OutsiderWatch {
         this.leaderSeen = nanoTime.getAsLong();
     }
 
-    /** Looks; to be called about once a second. */
+    /** Runs a check; call about once a second. */
     void tick() {
         if (stopped) {
             return;
@@ -74,12 +74,12 @@ final class OutsiderWatch {
         }
     }
 
-    /** Notes that this member takes part from now on, so that it cannot have heard a leader before. */
+    /** Restarts the wait for a leader when this member is admitted, since it cannot have heard from one before. */
     void admitted() {
         leaderSeen = nanoTime.getAsLong();
     }
 
-    /** Tells whether this member has been without a leader for longer than elections take; to be called about once a second. */
+    /** Returns whether there has been no leader for longer than elections take; call about once a second. */
     boolean hasNoLeader() {
         long now = nanoTime.getAsLong();
         if (hasLeader.getAsBoolean()) {

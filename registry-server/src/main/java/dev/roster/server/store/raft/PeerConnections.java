@@ -185,7 +185,7 @@ final class PeerConnections {
             }
         }
 
-        /** Only DNS vouches for a member of an earlier release. An outage of DNS alone is no reason to disconnect. */
+        /** A member of an earlier release is identified only by DNS. A DNS outage alone is no reason to disconnect. */
         private void followName(ChannelHandlerContext context) {
             var _ = names.resolve(dialed.host()).thenAcceptAsync(addresses -> {
                 if (addresses.isEmpty() ? contested : !addresses.contains(endpoint.getAddress())) {

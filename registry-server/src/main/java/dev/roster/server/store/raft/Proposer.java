@@ -23,17 +23,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers commands into batches, sends at most two at a time, sends them again until they are in the log, and tells the
- * callers what became of them.
+ * Batches commands, keeps at most two batches in flight, resends them until they are in the log, and reports the
+ * outcomes to the callers.
  *
- * <p>A batch carries the id of this proposer and a sequence number. The state machine remembers the outcomes of batches
- * that may still be sent again, so that a batch that reaches the log twice is applied once (the client sessions of Raft,
- * dissertation §6.3). A command is answered when the <em>local</em> replica has applied its batch: by then it is durable on
- * a majority, and the caller reads its own write here. What the link says of a batch matters only when it says that it
- * failed.
+ * <p>A batch carries this proposer's id and a sequence number. The state machine keeps the outcomes of batches that may
+ * still be resent, so a batch that reaches the log twice is applied once (client sessions, Raft dissertation §6.3). A
+ * command completes when the <em>local</em> replica has applied its batch: it is then durable on a majority, and the
+ * caller reads its own write here. The link's result for a batch matters only if it is a failure.
  *
- * <p>Commands that were never sent when their time is over are refused as not done; those that were sent are reported as
- * unknown, because they may be applied yet. All methods may be called by any thread; futures are completed by the executor.
+ * <p>On timeout, unsent commands fail as not applied, and sent ones with an unknown outcome, since they may still be
+ * applied. Thread-safe; futures are completed by the executor.
  */
 final class Proposer implements AutoCloseable {
 
@@ -43,19 +42,19 @@ final class Proposer implements AutoCloseable {
     /** Bytes in one log entry, unless a single command is larger: keeps replication and replay in small steps. */
     static final int MAX_BATCH_BYTES = 300 * 1024;
 
-    /** Batches under way: one on its way while the one before is being synced. More would only make batches smaller. */
+    /** One batch in transit while the previous one is synced. More would only make batches smaller. */
     static final int MAX_IN_FLIGHT = 2;
 
-    /** Commands that may wait: some tenths of a second of work. Beyond that, waiting helps nobody. */
+    /** Queue limit: a few tenths of a second of work. A longer queue would only add latency. */
     static final int MAX_QUEUED_COMMANDS = 16 * 1024;
 
-    /** Bytes that may wait. */
+    /** Queue limit in bytes. */
     static final long MAX_QUEUED_BYTES = 64L * 1024 * 1024;
 
     /** Largest command, well below the largest log entry ({@link RaftNode#MAX_ENTRY_BYTES}). */
     static final int MAX_COMMAND_BYTES = 2_300_000;
 
-    /** How long a batch may take before the session is taken for dead: longer than a slow sync, shorter than patience. */
+    /** Time for a batch before its session is presumed dead: longer than a slow sync, shorter than callers wait. */
     static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
     /** The timeout doubles up to this while attempts time out: a new session and a resend only add to an overload. */
@@ -79,7 +78,7 @@ final class Proposer implements AutoCloseable {
     private LogLink.@Nullable Session session;
     private long attemptTimeoutNanos = ATTEMPT_TIMEOUT.toNanos();
 
-    /** When the first batch was sent that was given up on this session; null if one was applied since. */
+    /** Send time of the first batch abandoned in this session; null if a batch was applied since. */
     private @Nullable Long abandonedSentAt;
 
     /** Counts the attempts to open a session. */
@@ -92,12 +91,12 @@ final class Proposer implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Makes a proposer that sends nothing until {@link #connect}.
+     * Creates a proposer that sends nothing until {@link #connect}.
      *
      * @param clientId random, different for each start of each member
-     * @param maxInFlight {@link #MAX_IN_FLIGHT}, or 1 on a member that is on its own: nothing is on its way there while the disk syncs
-     * @param nanoTime a clock that never jumps
-     * @param completions runs the callers' continuations; must not be the thread that applies
+     * @param maxInFlight {@link #MAX_IN_FLIGHT}, or 1 on a standalone member: no network time to overlap with syncs
+     * @param nanoTime a monotonic clock
+     * @param completions runs the callers' continuations; must not be the apply thread
      */
     Proposer(long clientId, LogLink link, int maxInFlight, Duration commandTimeout, LongSupplier nanoTime,
             Executor completions,
@@ -116,7 +115,7 @@ final class Proposer implements AutoCloseable {
         return propose(command, true);
     }
 
-    /** Proposes a command that is sent with whatever is sent next, at the next tick at the latest. */
+    /** Queues a command for the next batch, which is sent at the next tick at the latest. */
     CompletableFuture<CommandResult> proposeWithNext(Command command) {
         return propose(command, false);
     }
@@ -138,7 +137,7 @@ final class Proposer implements AutoCloseable {
         return pending.barrier;
     }
 
-    /** Tells whether a command waits or is under way. */
+    /** Returns whether a command is queued or in flight. */
     boolean hasCommands() {
         lock.lock();
         try {
@@ -194,7 +193,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** Tells of a batch that the local replica has applied, now or, when it was sent twice, again. */
+    /** Called when the local replica has applied a batch, and again for a duplicate of it. */
     void applied(Batch batch, byte[] outcomes) {
         if (batch.clientId() != clientId) {
             return;
@@ -217,7 +216,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** Gives up what has waited too long and replaces a session that seems dead. To be called about ten times a second. */
+    /** Fails overdue commands and replaces a session that seems dead. Call about ten times a second. */
     void tick() {
         List<Runnable> failures = new ArrayList<>();
         lock.lock();
@@ -254,7 +253,7 @@ final class Proposer implements AutoCloseable {
         }
         for (Iterator<Flight> iterator = flights.values().iterator(); iterator.hasNext();) {
             Flight flight = iterator.next();
-            // The commands of a flight are in the order in which they came: when the last is overdue, all are.
+            // A batch's commands are in arrival order: when the last is overdue, all are.
             if (now - flight.commands.getLast().since > commandTimeoutNanos) {
                 iterator.remove();
                 if (abandonedSentAt == null) {
@@ -385,7 +384,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** Refuses what is queued as not done, and reports what is under way as unknown. */
+    /** Fails queued commands as not applied, and commands in flight with an unknown outcome. */
     @Override
     public void close() {
         List<Pending> unsent;
@@ -427,7 +426,7 @@ final class Proposer implements AutoCloseable {
 
         void fail(StoreException reason) {
             result.completeExceptionally(reason);
-            // A barrier changes nothing, so there is nothing unknown about it.
+            // A barrier changes nothing, so its outcome is never unknown.
             barrier.completeExceptionally(
                     reason instanceof OutcomeUnknownException ? new StoreUnavailableException(RETRY_AFTER) : reason);
         }
@@ -450,7 +449,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** The way by which batches reach the log, wherever the leader is. */
+    /** Carries batches to the log on the current leader. */
     interface LogLink {
 
         /** Opens a session with the leader; fails or never completes when there is none. */
@@ -460,7 +459,7 @@ final class Proposer implements AutoCloseable {
         interface Session {
 
             /**
-             * Sends a batch. That the future completes says that the batch is in the log; that it fails says nothing.
+             * Sends a batch. Success means that it is in the log; after a failure it may or may not be.
              */
             CompletableFuture<Void> send(byte[] batch);
 

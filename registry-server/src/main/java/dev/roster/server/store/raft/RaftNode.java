@@ -50,16 +50,16 @@ final class RaftNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    /** Small segments: the log is thrown away segment by segment, and Atomix zeroes a stretch of one when it truncates. */
+    /** Small segments: the log is compacted by segment, and Atomix zeroes part of a segment when it truncates. */
     static final int SEGMENT_BYTES = 16 * 1024 * 1024;
 
     /** Largest log entry; a batch of one {@link Proposer#MAX_COMMAND_BYTES} command fits with room to spare. */
     static final int MAX_ENTRY_BYTES = 2_500_000;
 
-    /** A member on its own waits for nobody before it leads. */
+    /** A standalone member has no other leader to wait for. */
     private static final Duration STANDALONE_ELECTION_TIMEOUT = Duration.ofMillis(50);
 
-    /** Atomix 3.1.12 can't send what it hands leadership over with. */
+    /** Atomix 3.1.12 does not register the messages for leadership transfer, so it can't send them. */
     static final Namespace PROTOCOL = Namespace.builder().register(RaftNamespaces.RAFT_PROTOCOL)
             .register(TransferRequest.class).register(TransferResponse.class).build();
 
@@ -108,9 +108,9 @@ final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Opens the port and the data and checks them; does not take part yet.
+     * Opens and checks the port and the data, without joining the group yet.
      *
-     * @throws MemberStartException if the port is in use or the data is not whole
+     * @throws MemberStartException if the port is in use or the data is damaged
      */
     static RaftNode open(RaftConfig config, MemberDirectory directory, StorePrimitiveType types, CapturedImage captured,
             MemberNetwork network, LogMetrics metrics, FatalHandler fatal) {
@@ -164,7 +164,7 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** Atomix begins with the list in its own file, which may be older than the one to go by. */
+    /** Atomix starts with the member list in its own file, which may be older than the ledger's. */
     static void restoreMembers(PersistentState state, RaftStorage storage) {
         state.configurations().latest().ifPresent(latest -> {
             try (MetaStore file = storage.openMetaStore()) {
@@ -186,7 +186,7 @@ final class RaftNode implements AutoCloseable {
                 .build();
     }
 
-    /** Takes part in the group. The future completes when a leader is known and this member has caught up once. */
+    /** Joins the group. The future completes when a leader is known and this member has caught up once. */
     CompletableFuture<RaftServer> join() {
         snapshots.start();
         inquiry.open(this::standingOf);
@@ -218,7 +218,7 @@ final class RaftNode implements AutoCloseable {
                 : server.bootstrap(members));
     }
 
-    /** Says how this member stands, and what another is to it. */
+    /** Returns this member's status, with the caller's role in its member list. */
     private PeerStatus standingOf(MemberId asker) {
         Configuration list = raft.getCluster().getConfiguration();
         PeerStatus.Role role;
@@ -242,14 +242,14 @@ final class RaftNode implements AutoCloseable {
 
     private void lookForOutsiders() {
         try {
-            // A member without data may have been removed before it got any, or been admitted by an outdated member. Until
-            // the leader has sent it the list, it cannot tell an outdated member's word from a removal.
+            // A member without data may have been removed before it got any, or admitted by an outdated member. Until
+            // the leader has sent it the list, it cannot distinguish an outdated response from a removal.
             boolean waitsInVain = admitted != null && outsiders.hasNoLeader();
             if ((raft.hasData() || waitsInVain || (admission.isWanted() && abstains())) && identity.cluster() != null) {
                 outsiders.tick();
             }
         } catch (RuntimeException e) {
-            // An exception would end the schedule without a word.
+            // An exception would silently cancel the schedule.
             LOG.error("looking for the other members failed", e);
         }
     }
@@ -269,7 +269,7 @@ final class RaftNode implements AutoCloseable {
         return known != null && known.isReachable();
     }
 
-    /** Returns who takes part, as far as this member knows: as it was told at the start until it has heard more. */
+    /** Returns the members in the active list, or the configured members until there is one. */
     List<RaftMember> participants() {
         Configuration list = raft.getCluster().getConfiguration();
         return list == null || list.members().isEmpty()
@@ -278,7 +278,7 @@ final class RaftNode implements AutoCloseable {
                 : List.copyOf(list.members());
     }
 
-    /** Returns how each member stands, as this one sees it; empty while it has not joined a cluster. */
+    /** Returns each member's status as this one sees it; empty while it has not joined a cluster. */
     List<MemberReachability.Entry> rollCall() {
         return identity.cluster() == null ? List.of() : participants().stream().map(this::entryOf).toList();
     }
@@ -297,7 +297,7 @@ final class RaftNode implements AutoCloseable {
         return ReplicationState.of(raft, this::isReachable);
     }
 
-    /** Asks for a vote now and then, if this member has joined by itself. */
+    /** Periodically requests promotion to voter, if this member joined automatically. */
     void askForVote(Function<MembershipChange, CompletableFuture<Void>> leader) {
         admission.askForVote(() -> hasCaughtUp() && participants().stream()
                 .anyMatch(one -> one.memberId().equals(raft.localMemberId())
@@ -305,12 +305,12 @@ final class RaftNode implements AutoCloseable {
                 leader);
     }
 
-    /** Returns the means by which members of this cluster reach each other. */
+    /** Returns the messaging service, scoped to this cluster. */
     ClusterCommunicationService messages() {
         return scope;
     }
 
-    /** Returns what changes who takes part; to be used on the Raft thread. */
+    /** Returns the membership operations; use them on the Raft thread. */
     Membership membership() {
         return membership;
     }
@@ -324,30 +324,30 @@ final class RaftNode implements AutoCloseable {
         return raft.abstention().isOn();
     }
 
-    /** Notes that an entry is applied here that this member has proposed since {@link #abstains} was true. */
+    /** Records that an entry which this member proposed after {@link #abstains} became true is applied locally. */
     void shownOwnEntry() {
         raft.abstention().shownOwnEntry();
     }
 
-    /** Asks the leader for its office. */
+    /** Asks the leader to transfer leadership to this member. */
     CompletableFuture<?> takeOver() {
         return raft.abstention().isOn()
                 ? CompletableFuture.failedFuture(new IllegalStateException("this member has no vote"))
                 : server.promote();
     }
 
-    /** Returns the cluster that this member is of, or null while it has not joined one. */
+    /** Returns this member's cluster id, or null while it has not joined one. */
     @Nullable
     UUID cluster() {
         return identity.cluster();
     }
 
-    /** Has a listener told of each new role of this member, by the Raft thread. */
+    /** Registers a listener for this member's role changes, called on the Raft thread. */
     void onRoleChange(Consumer<RaftServer.Role> listener) {
         server.addRoleChangeListener(listener);
     }
 
-    /** Has a listener told of each new leader, by the Raft thread. */
+    /** Registers a listener for leader changes, called on the Raft thread. */
     void onLeaderChange(Runnable listener) {
         raft.addLeaderElectionListener(leader -> listener.run());
     }
@@ -360,7 +360,7 @@ final class RaftNode implements AutoCloseable {
         return client;
     }
 
-    /** Returns who leads as far as this member knows, or null. */
+    /** Returns the leader as far as this member knows, or null. */
     @Nullable
     MemberId leader() {
         return raft.knownLeader();
@@ -378,7 +378,7 @@ final class RaftNode implements AutoCloseable {
         return raft.getTerm();
     }
 
-    /** Tells whether this member has applied what was committed when it started, and its state has what counts as applied. */
+    /** Returns whether everything committed at this member's start is applied, with no snapshot left to install. */
     boolean hasCaughtUp() {
         return raft.hasCaughtUp();
     }
@@ -388,7 +388,7 @@ final class RaftNode implements AutoCloseable {
         return raft.getCommitIndex();
     }
 
-    /** Writes a snapshot now, whether it is worth it or not. */
+    /** Takes a snapshot now, even if none is due. */
     CompletableFuture<Void> takeSnapshot() {
         return CompletableFuture.completedFuture(snapshots)
                 .thenComposeAsync(SnapshotTaker::take, raft.getThreadContext());
@@ -408,7 +408,7 @@ final class RaftNode implements AutoCloseable {
         await("transport", transport.stop());
     }
 
-    /** A large one takes seconds; it is taken anew when the log has grown again. */
+    /** Aborts a running snapshot, since a large one takes seconds. It is retaken when the log has grown again. */
     private void stopSnapshots() {
         snapshots.stop();
         snapshotWriter.shutdownNow();
@@ -437,12 +437,12 @@ final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * What a member remembers beside log and snapshot, each in a file of its own.
+     * A member's persistent state besides the log and snapshots, each part in its own file.
      *
-     * @param votes for whom it voted
+     * @param votes its last vote
      * @param abstention whether it must not vote
-     * @param mark how far it has said that it has the log
-     * @param configurations who takes part
+     * @param mark how much of the log it has acknowledged
+     * @param configurations the member lists
      */
     record PersistentState(VoteLedger votes, NonVotingRecovery abstention, HighWaterMark mark,
             ConfigurationLedger configurations) {

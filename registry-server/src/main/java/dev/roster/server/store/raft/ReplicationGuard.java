@@ -74,7 +74,7 @@ final class ReplicationGuard {
     }
 
     private void rejected(RaftMemberContext state, long lastLogIndex) {
-        // The term of the entry before the first is not known here, so the member cannot check that the first one joins.
+        // The term of the entry before the first is unknown here, so the member cannot check that the first connects.
         long first = raft.memberLog().firstIndex();
         state.setSnapshotIndex(first > 1 && lastLogIndex < first ? 0 : NEEDS_NO_SNAPSHOT);
         if (lastLogIndex == 0) {

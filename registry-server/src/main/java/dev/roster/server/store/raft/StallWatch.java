@@ -96,7 +96,7 @@ final class StallWatch {
         return report;
     }
 
-    /** Looks again, unless it has just done so. */
+    /** Runs a check, at most once per interval. */
     void look() {
         long now = nanoTime.getAsLong();
         if (now - lookedAt < LOOK_INTERVAL.toNanos()) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells Atomix of the one kind of state machine that there is. Each snapshot that is installed makes a new service. */
+/** Registers the only state machine type with Atomix. Each installed snapshot creates a new service. */
 @SuppressWarnings("rawtypes") // Atomix declares the bounds and the registry raw
 final class StorePrimitiveType
         implements

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other members now and then what they know, and has all agree on a data version when something of that version is to be
- * written: once each member, learners included, has answered in the same round, since one that is away may come back as it was. A
- * member that does not answer this question is of the first version, or may be.
+ * Polls the other members for the data versions that they support, and raises the agreed version when data of a newer
+ * one is to be written. Every member, learners included, must respond in the same round, since an unreachable one may
+ * return without an upgrade. A member that does not respond is assumed to support only the first version.
  */
 final class VersionAgreement {
 
@@ -33,7 +33,7 @@ final class VersionAgreement {
     private static final String SUBJECT = "version";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** An upgrade takes minutes, and the question a few bytes. */
+    /** An upgrade takes minutes, and a request is only a few bytes. */
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final PeerCalls peers;
@@ -47,12 +47,12 @@ final class VersionAgreement {
     private long askedAt;
 
     /**
-     * Makes it.
+     * Creates the agreement and registers its metrics.
      *
-     * @param own what this member says
-     * @param others the ids of all other members of the present list
+     * @param own the version that this member reports
+     * @param others the ids of all other members in the active list
      * @param barrier completes when this member's list has every change that was committed before
-     * @param propose brings a command into the log
+     * @param propose appends a command to the log
      */
     VersionAgreement(PeerCalls peers, MemberVersion own, Supplier<Set<String>> others, StateMachine replica,
             Supplier<CompletableFuture<Void>> barrier, Function<Command, CompletableFuture<?>> propose,
@@ -69,17 +69,17 @@ final class VersionAgreement {
                 .description("Newest data version that this member knows").register(meters);
     }
 
-    /** Begins to answer the other members. */
+    /** Starts responding to the other members. */
     void open() {
         peers.answer(SUBJECT, question -> own.toBytes(), Runnable::run);
     }
 
-    /** Returns what a member has said last, empty if it does not say. May be called by any thread. */
+    /** Returns the version that a member last reported; empty if it does not respond. Thread-safe. */
     Optional<MemberVersion> of(String member, boolean self) {
         return self ? Optional.of(own) : Optional.ofNullable(told.get(member));
     }
 
-    /** Asks everybody if it is time to. To be called by one thread, when this member has caught up. */
+    /** Polls all members if the interval has passed. Call from one thread, once this member has caught up. */
     void tick() {
         long now = nanoTime.getAsLong();
         if (asked && now - askedAt < INTERVAL.toNanos()) {
@@ -94,7 +94,7 @@ final class VersionAgreement {
         });
     }
 
-    /** Has all members agree on a version, as {@link dev.roster.server.store.Store#agreeOn} says. May be called by any thread. */
+    /** Makes all members agree on a version; see {@link dev.roster.server.store.Store#agreeOn}. Thread-safe. */
     CompletableFuture<Void> agreeOn(DataVersion version) {
         // This member's list may be old: one barrier before the others are asked, one after they have responded.
         return barrier.get().thenCompose(_ -> askAllAndRaise(version));
@@ -106,7 +106,7 @@ final class VersionAgreement {
         CompletableFuture<Void> answered = CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new));
         return answered.thenCompose(_ -> barrier.get()).thenCompose(_ -> {
             Set<String> unknowing = new TreeSet<>(others.get());
-            // One that was added meanwhile has not been asked.
+            // A member that was added meanwhile has not been asked.
             answers.forEach((member, knows) -> {
                 if (!version.isAfter(knows.join())) {
                     unknowing.remove(member);
