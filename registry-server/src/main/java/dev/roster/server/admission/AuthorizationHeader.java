@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the header {@code Authorization}: Bearer of RFC 6750, Basic of RFC 7617 in UTF-8. */
 public final class AuthorizationHeader {
@@ -30,6 +32,14 @@ public final class AuthorizationHeader {
             return basic(rest);
         }
         throw new UnauthenticatedException(ACCEPTED);
+    }
+
+    /** Returns the credentials in all such headers of a request, null if there is none. */
+    public static @Nullable Credentials parse(List<String> headers) {
+        if (headers.size() > 1) {
+            throw new UnauthenticatedException("There is more than one header Authorization");
+        }
+        return headers.isEmpty() ? null : parse(headers.getFirst());
     }
 
     private static Credentials basic(String encoded) {

@@ -23,7 +23,7 @@ public final class CatchUp {
     }
 
     /** Throws {@code no-leader}, after which clients ask another member, unless this one has caught up. */
-    public void require() {
+    void require() {
         if (!done) {
             if (!caughtUp.getAsBoolean()) {
                 throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,

@@ -1,6 +1,5 @@
 package dev.roster.server.admission;
 
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
@@ -27,26 +26,20 @@ public record ConcurrencyLimits(CallerQuota callerRequests, CallerQuota callerSt
                 new NamespaceLoad("streams", quotas, NamespaceQuota::streams, RETRY_STREAM, meters));
     }
 
-    /**
-     * Takes one request from the shares of a caller and of a namespace.
-     *
-     * @param namespace as the path names it, null if it names none. A name that is none is refused by the handler, with the reason
-     * @return gives it back; to be run once
-     * @throws ProblemException if either has its share; nothing is taken then
-     */
-    public Runnable takeRequest(Caller caller, @Nullable String namespace) {
+    /** Takes the quota of caller and namespace, both or neither, and returns what releases it. */
+    Runnable take(Call.Quota quota, Caller caller, @Nullable NamespaceName namespace) {
+        CallerQuota ofCaller = quota == Call.Quota.STREAM ? callerStreams : callerRequests;
+        NamespaceLoad load = quota == Call.Quota.STREAM ? namespaceStreams : namespaceRequests;
         String holder = CallerQuota.holder(caller);
-        callerRequests.take(holder);
+        ofCaller.take(holder);
         try {
-            Runnable ofNamespace = namespace == null ? () -> {} : namespaceRequests.take(new NamespaceName(namespace));
+            Runnable ofNamespace = namespace == null || quota == Call.Quota.CALLER ? () -> {} : load.take(namespace);
             return () -> {
-                callerRequests.give(holder);
+                ofCaller.give(holder);
                 ofNamespace.run();
             };
-        } catch (InvalidArgumentException e) {
-            return () -> callerRequests.give(holder);
         } catch (RuntimeException e) {
-            callerRequests.give(holder);
+            ofCaller.give(holder);
             throw e;
         }
     }

@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.admission.AdmissionPipeline;
 import dev.roster.server.admission.BodyBudget;
-import dev.roster.server.admission.CatchUp;
 import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
@@ -22,7 +22,6 @@ import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Tickets;
-import dev.roster.server.security.TokenUses;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -80,17 +79,14 @@ class ProtocolConfiguration {
 
     @Bean
     CallPipelines gates(ProtocolProperties properties, CallerCache callers, ConcurrencyLimits concurrency,
-            BodyBudget bodies,
-            OpenStreams lasting,
-            ProtocolAudit audit, TokenUses uses,
-            ProblemTable problems, CatchUp catchUp, MeterRegistry meters) {
+            BodyBudget bodies, OpenStreams lasting, ProtocolAudit audit, AdmissionPipeline admission,
+            ProblemTable problems, MeterRegistry meters) {
         Map<Protocol, NamespaceName> namespaces = new EnumMap<>(Protocol.class);
         properties.protocols()
                 .forEach((protocol, listener) -> namespaces.put(protocol, new NamespaceName(listener.namespace())));
         return new CallPipelines(namespaces,
-                new CallPipelines.Parts(callers, concurrency, bodies, lasting, audit, uses, problems, catchUp,
-                        Thread::startVirtualThread,
-                        meters));
+                new CallPipelines.Parts(callers, concurrency, bodies, lasting, audit, admission, problems,
+                        Thread::startVirtualThread, meters));
     }
 
     @Bean

@@ -1,18 +1,13 @@
 package dev.roster.server.boot;
 
 import dev.roster.console.gateway.ServerLink;
-import dev.roster.server.admission.BodyBudget;
-import dev.roster.server.admission.ConcurrencyLimits;
-import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.jetty.BodyRateLimit;
 import dev.roster.server.jetty.InnerHttpClient;
 import dev.roster.server.jetty.JettyProblems;
 import dev.roster.server.jetty.ShortcutHandler;
-import dev.roster.server.security.Quotas;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.store.Store;
 import dev.roster.server.tracing.Commits;
 import dev.roster.server.tracing.TracedRequests;
 import dev.roster.server.web.ApiSecurity;
@@ -53,24 +48,8 @@ class WebConfiguration {
     private static final int ACCEPT_QUEUE = 4096;
 
     @Bean
-    RevisionSource revisionSource(Store store) {
-        return () -> store.view().revision().value();
-    }
-
-    @Bean
-    ConcurrencyLimits concurrencyLimits(RosterProperties properties, Quotas quotas, MeterRegistry meters) {
-        return ConcurrencyLimits.of(properties.caller().maxRequests(), properties.caller().maxStreams(), quotas,
-                meters);
-    }
-
-    @Bean
     FairCpuExecutor heavyWork(RosterProperties properties, MeterRegistry meters) {
         return new FairCpuExecutor(properties.work().limits(), meters);
-    }
-
-    @Bean
-    BodyBudget bodyBudget(RosterProperties properties, MeterRegistry meters) {
-        return new BodyBudget(properties.work().bodyBytes(Runtime.getRuntime().maxMemory()), meters);
     }
 
     @Bean

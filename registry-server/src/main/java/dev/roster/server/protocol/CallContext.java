@@ -1,17 +1,16 @@
 package dev.roster.server.protocol;
 
+import dev.roster.server.admission.AdmissionPipeline.Admission;
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ProblemTable;
-import dev.roster.server.protocol.CallerCache.Known;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
-import dev.roster.server.security.Role;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -36,14 +35,12 @@ final class CallContext<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final long beganNanos;
 
-    /** Whose share is taken. */
-    private @Nullable String holder;
-    private @Nullable Runnable namespaceShare;
-    private @Nullable Runnable bodyMemory;
+    /** Releases the quota and memory that the call holds while its credentials are verified. */
+    private @Nullable Runnable releaseUnverified;
+    private @Nullable Admission admission;
 
-    /** For whom the work has begun. */
-    private @Nullable Caller served;
-    private AuditContext.@Nullable Act act;
+    /** The caller of a write that has no audit entry of its own, once its work has begun. */
+    private @Nullable Caller summarized;
 
     CallContext(CallPipeline gate, CallPipelines.Parts parts, CallPipeline.Scope scope, Operation operation, Peer peer,
             Supplier<Map<String, String>> target,
@@ -78,111 +75,112 @@ final class CallContext<T> {
     }
 
     private void identify(@Nullable Credentials credentials) {
-        Optional<Known> known = parts.callers().find(peer, credentials,
+        Optional<Caller> known = parts.callers().find(peer, credentials,
                 scope.admitsAnonymous() ? scope.namespace() : gate.namespace());
         if (known.isPresent()) {
-            admit(known.get(), credentials);
+            checkOrigin(known.get(), credentials);
         } else if (credentials != null) {
-            check(credentials);
+            verify(credentials);
         } else if (operation.isOpen()) {
-            enter(nobody());
+            admit(AnonymousAccess.nobody(peer.address()));
         } else {
             throw new UnauthenticatedException("Valid credentials are needed");
         }
     }
 
-    /** Until they are known, all at one address have one share. A request stays in memory meanwhile, even if its client goes. */
-    private void check(Credentials shown) {
-        String stranger = "(unknown) at " + peer.address();
-        takeShare(stranger);
-        bodyMemory = parts.bodies().take(stranger, peer.requestBytes());
+    /** Unverified callers at one address share a quota. The request stays in memory even if its client disconnects. */
+    private void verify(Credentials shown) {
+        String holder = "(unknown) at " + peer.address();
+        CallerQuota quota = operation.isLasting()
+                ? parts.concurrency().callerStreams()
+                : parts.concurrency().callerRequests();
+        quota.take(holder);
+        // Set twice, because taking the memory may throw.
+        releaseUnverified = () -> quota.give(holder);
+        Runnable releaseMemory = parts.bodies().take(holder, peer.requestBytes());
+        releaseUnverified = () -> {
+            releaseMemory.run();
+            quota.give(holder);
+        };
         gate.onOwnThread(() -> step(() -> {
-            Known checked = parts.callers().authenticate(peer, shown);
-            giveShare();
-            peer.executor().execute(() -> step(() -> admit(checked, shown)));
+            Caller caller = parts.callers().authenticate(peer, shown);
+            endVerification();
+            peer.executor().execute(() -> step(() -> checkOrigin(caller, shown)));
         }));
     }
 
-    private Known nobody() {
-        return new Known(AnonymousAccess.nobody(peer.address()), 0);
+    private void endVerification() {
+        if (releaseUnverified != null) {
+            releaseUnverified.run();
+            releaseUnverified = null;
+        }
     }
 
     /** A browser adds its address, its certificate and a password that was once typed to whatever a page sends, but no token. */
-    private void admit(Known known, @Nullable Credentials shown) {
-        Caller.Means means = known.caller().means();
+    private void checkOrigin(Caller caller, @Nullable Credentials shown) {
+        Caller.Means means = caller.means();
         boolean byToken = means == Caller.Means.TOKEN
                 || (shown instanceof Credentials.Bearer && means != Caller.Means.NONE);
         if (byToken || !peer.mayBeWebPage()) {
-            enter(known);
+            admit(caller);
         } else if (operation.isOpen()) {
-            enter(nobody());
+            admit(AnonymousAccess.nobody(peer.address()));
         } else {
             throw new ProblemException(ProblemReport.of(ProblemKind.CROSS_SITE_REQUEST,
                     "A web page may have made this request, so it needs a token"));
         }
     }
 
-    private void enter(Known known) {
-        Caller caller = known.caller();
-        if (operation.trace() == Operation.Trace.READ && !operation.isOpen()) {
-            parts.catchUp().require();
-        }
-        takeShare(known.holder());
+    private void admit(Caller caller) {
+        Admission admitted = parts.admission().admit(gate.describe(operation, caller, scope));
+        admission = admitted;
         if (operation.isLasting()) {
-            namespaceShare = parts.concurrency().namespaceStreams().take(scope.namespace());
             parts.lasting().add(this, caller);
-        } else if (!operation.isOpen()) {
-            namespaceShare = parts.concurrency().namespaceRequests().take(scope.namespace());
         }
         if (operation.isBlocking()) {
-            gate.onOwnThread(() -> step(() -> serve(caller)));
+            gate.onOwnThread(() -> step(() -> serve(admitted, caller)));
         } else {
-            serve(caller);
+            serve(admitted, caller);
         }
     }
 
-    private void serve(Caller caller) {
+    private void serve(Admission admitted, Caller caller) {
         if (result.isDone()) {
             throw new CancellationException();
         }
-        served = caller;
-        CompletableFuture<T> working = beginWork(caller);
-        noteUse(caller);
+        AuditContext.Act entry = null;
+        if (parts.audit().hasOwnEntry(caller, operation)) {
+            entry = new AuditContext.Act(caller, operation.action(), gate.target(target.get()), null);
+        } else if (!operation.action().isEmpty()) {
+            summarized = caller;
+        }
+        CompletableFuture<T> working = admitted.run(entry, () -> work.apply(caller));
         if (operation.isLasting()) {
             var _ = result.handle((_, failure) -> failure != null && working.completeExceptionally(failure));
         }
         var _ = working.whenComplete(this::finish);
     }
 
-    private CompletableFuture<T> beginWork(Caller caller) {
-        if (operation.trace() == Operation.Trace.READ) {
-            return work.apply(caller);
-        }
-        if (!parts.audit().hasOwnEntry(caller, operation)) {
-            return AuditContext.outside(() -> work.apply(caller));
-        }
-        act = new AuditContext.Act(caller, operation.action(), gate.target(target.get()), null);
-        return AuditContext.during(act, () -> work.apply(caller));
-    }
-
-    private void noteUse(Caller caller) {
-        if (caller.token() != null && caller.rights().allowSomewhere(operation.role(), scope.namespace(), null)) {
-            parts.uses().note(caller, operation.role(), operation.role() == Role.ADMIN ? null : scope.namespace());
-        }
-    }
-
-    /** Shares are given back before the client hears of it, which may call again at once. */
+    /** Releases the quota before the result completes, because the client may call again at once. */
     private void finish(@Nullable T value, @Nullable Throwable thrown) {
         Throwable failure = thrown == null ? null : ProblemTable.unwrap(thrown);
-        giveShare();
-        if (namespaceShare != null) {
-            namespaceShare.run();
-        }
+        endVerification();
         if (operation.isLasting()) {
             parts.lasting().remove(this);
         }
+        String outcome = "failed";
         try {
-            tell(outcome(failure));
+            try {
+                outcome = outcome(failure);
+            } finally {
+                if (admission != null) {
+                    admission.close(outcome);
+                }
+            }
+            gate.measure(operation, outcome, nowNanos() - beganNanos);
+            if (summarized != null) {
+                parts.audit().count(gate, summarized, operation.action(), target, outcome);
+            }
         } finally {
             if (failure == null) {
                 result.complete(value);
@@ -198,35 +196,6 @@ final class CallContext<T> {
             case CancellationException _ -> "cancelled";
             default -> parts.problems().find(failure).map(problem -> problem.kind().code()).orElse("failed");
         };
-    }
-
-    private void tell(String outcome) {
-        gate.measure(operation, outcome, nowNanos() - beganNanos);
-        if (act != null) {
-            parts.audit().tell(act, outcome);
-        } else if (served != null && !operation.action().isEmpty()) {
-            parts.audit().count(gate, served, operation.action(), target, outcome);
-        }
-    }
-
-    private void takeShare(String of) {
-        quota().take(of);
-        holder = of;
-    }
-
-    private void giveShare() {
-        if (bodyMemory != null) {
-            bodyMemory.run();
-            bodyMemory = null;
-        }
-        if (holder != null) {
-            quota().give(holder);
-            holder = null;
-        }
-    }
-
-    private CallerQuota quota() {
-        return operation.isLasting() ? parts.concurrency().callerStreams() : parts.concurrency().callerRequests();
     }
 
     private long nowNanos() {

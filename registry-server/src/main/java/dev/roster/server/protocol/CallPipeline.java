@@ -1,5 +1,8 @@
 package dev.roster.server.protocol;
 
+import dev.roster.server.admission.Call;
+import dev.roster.server.admission.Call.Kind;
+import dev.roster.server.admission.Call.Quota;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -96,6 +99,16 @@ public final class CallPipeline {
     /** Tells whether this member is stopping. */
     public boolean isStopping() {
         return parts.lasting().isStopping();
+    }
+
+    /** Describes a call to the admission pipeline. */
+    Call describe(Operation operation, Caller caller, Scope scope) {
+        boolean reads = operation.trace() == Operation.Trace.READ;
+        Kind kind = !reads ? Kind.WRITE : operation.isOpen() ? Kind.STATUS : Kind.READ;
+        Quota quota = operation.isLasting() ? Quota.STREAM : operation.isOpen() ? Quota.CALLER : Quota.REQUEST;
+        return new Call(protocol.label(), operation.name(), caller, scope.namespace().value(),
+                new Call.Policy(kind, quota, operation.role(), Call.RoleCheck.BY_FEATURE,
+                        reads ? null : operation.action()));
     }
 
     /** Returns the target of an entry of the audit log, with where the call came by. */

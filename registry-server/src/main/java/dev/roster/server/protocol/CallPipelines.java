@@ -1,11 +1,10 @@
 package dev.roster.server.protocol;
 
+import dev.roster.server.admission.AdmissionPipeline;
 import dev.roster.server.admission.BodyBudget;
-import dev.roster.server.admission.CatchUp;
 import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemTable;
-import dev.roster.server.security.TokenUses;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,9 +27,8 @@ public final class CallPipelines {
      * @param threads gives a thread to each task that may block
      */
     public record Parts(CallerCache callers, ConcurrencyLimits concurrency, BodyBudget bodies, OpenStreams lasting,
-            ProtocolAudit audit, TokenUses uses,
-            ProblemTable problems, CatchUp catchUp,
-            Executor threads, MeterRegistry meters) {}
+            ProtocolAudit audit, AdmissionPipeline admission, ProblemTable problems, Executor threads,
+            MeterRegistry meters) {}
 
     /** Makes a gate for each protocol, whose clients work in the namespace beside it. */
     public CallPipelines(Map<Protocol, NamespaceName> namespaces, Parts parts) {

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol;
 
-import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.admission.AdmissionPipeline;
 import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Authenticator;
@@ -30,15 +30,8 @@ public final class CallerCache {
 
     private record Shown(@Nullable Credentials credentials, String address, NamespaceName namespace) {}
 
-    /** A caller as it was at a revision, with the name under which it has its share. */
-    record Known(Caller caller, String holder, long revision) {
+    private record Known(Caller caller, long revision) {}
 
-        Known(Caller caller, long revision) {
-            this(caller, CallerQuota.holder(caller), revision);
-        }
-    }
-
-    /** Makes it. */
     public CallerCache(Authenticator authenticator, AnonymousAccess anonymous, RevisionSource revisions) {
         this.authenticator = authenticator;
         this.anonymous = anonymous;
@@ -46,41 +39,33 @@ public final class CallerCache {
     }
 
     /** Returns the caller if that can be told without waiting. */
-    Optional<Known> find(Peer peer, @Nullable Credentials credentials, NamespaceName namespace) {
+    Optional<Caller> find(Peer peer, @Nullable Credentials credentials, NamespaceName namespace) {
         Shown shown = new Shown(
                 credentials == null ? peer.certificate().map(Credentials.Certificate::new).orElse(null) : credentials,
                 peer.address(), namespace);
         long revision = revisions.current();
         Known known = kept.get(shown);
         if (known != null && known.revision == revision) {
-            return Optional.of(known);
+            return Optional.of(known.caller);
         }
-        Optional<Known> found = lookUp(shown.credentials, shown.address, namespace)
-                .map(caller -> new Known(caller, revision));
+        Optional<Caller> found = AdmissionPipeline.identify(authenticator,
+                credentials == null ? shown.credentials : meant(credentials), shown.address);
+        if (found.isEmpty() && credentials == null) {
+            found = anonymous.find(shown.address, namespace);
+        }
         if (found.isPresent() && (known != null || kept.size() < MAX_KEPT)) {
-            kept.put(shown, found.get());
+            kept.put(shown, new Known(found.get(), revision));
         }
         return found;
     }
 
     /** Returns the caller or throws, as {@link Authenticator#authenticate} does; may take seconds. */
-    Known authenticate(Peer peer, Credentials credentials) {
-        long revision = revisions.current();
-        return new Known(authenticator.authenticate(meant(credentials), peer.address()), revision);
+    Caller authenticate(Peer peer, Credentials credentials) {
+        return authenticator.authenticate(meant(credentials), peer.address());
     }
 
     void forget() {
         kept.clear();
-    }
-
-    /** A certificate that stands for nobody is none, as at the API. */
-    private Optional<Caller> lookUp(@Nullable Credentials credentials, String address, NamespaceName namespace) {
-        return switch (credentials) {
-            case null -> authenticator.withoutCredentials(address).or(() -> anonymous.find(address, namespace));
-            case Credentials.Certificate _ ->
-                authenticator.known(credentials, address).or(() -> lookUp(null, address, namespace));
-            default -> authenticator.known(meant(credentials), address);
-        };
     }
 
     /** Many clients have a place for a password only. */

@@ -21,6 +21,8 @@ public enum Protocol {
     /** Apollo's meta and config service. */
     APOLLO;
 
+    private final String label = name().toLowerCase(Locale.ROOT);
+
     /** Returns how far above its port clients expect a second one, 0 if they do not. */
     public int secondPortAbove() {
         return this == NACOS ? 1000 : 0;
@@ -28,6 +30,6 @@ public enum Protocol {
 
     /** Returns its name in settings, metrics and the audit log. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return label;
     }
 }

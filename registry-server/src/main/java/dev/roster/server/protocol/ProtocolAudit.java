@@ -1,6 +1,5 @@
 package dev.roster.server.protocol;
 
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -61,10 +60,6 @@ public final class ProtocolAudit {
             case AUDITED -> detail == AuditDetail.EVERY || operation.role() == Role.ADMIN || entries.size() >= MAX_SUMS
                     || entries.merge(List.of(caller.name(), operation.action()), 1, Integer::sum) <= MAX_ALIKE;
         };
-    }
-
-    void tell(AuditContext.Act act, String outcome) {
-        log.record(act, outcome);
     }
 
     void count(CallPipeline gate, Caller caller, String action, Supplier<Map<String, String>> target, String outcome) {

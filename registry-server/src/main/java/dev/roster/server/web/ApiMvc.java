@@ -1,9 +1,6 @@
 package dev.roster.server.web;
 
-import dev.roster.server.admission.CatchUp;
-import dev.roster.server.admission.ConcurrencyLimits;
-import dev.roster.server.security.AuditLog;
-import dev.roster.server.security.TokenUses;
+import dev.roster.server.admission.AdmissionPipeline;
 import java.util.List;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcRegistrations;
 import org.springframework.stereotype.Component;
@@ -17,18 +14,12 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 @Component
 final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
-    private final AuditLog audit;
-    private final TokenUses uses;
-    private final ConcurrencyLimits concurrency;
+    private final AdmissionInterceptor admission;
     private final HeavyCalls work;
-    private final CatchUp catchUp;
 
-    ApiMvc(AuditLog audit, TokenUses uses, ConcurrencyLimits concurrency, HeavyCalls work, CatchUp catchUp) {
-        this.catchUp = catchUp;
-        this.uses = uses;
+    ApiMvc(AdmissionPipeline pipeline, ProblemResolver problems, HeavyCalls work) {
+        this.admission = new AdmissionInterceptor(pipeline, problems);
         this.work = work;
-        this.audit = audit;
-        this.concurrency = concurrency;
     }
 
     @Override
@@ -43,12 +34,8 @@ final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(new ConcurrencyInterceptor(concurrency)).addPathPatterns("/api/**");
-        // Operators ask a member that does not catch up what it knows of the cluster.
-        registry.addInterceptor(new CatchUpInterceptor(catchUp)).addPathPatterns("/api/**").excludePathPatterns(
-                "/api/v1/cluster", "/api/v1/cluster/usage", "/api/v1/identity", "/api/v1/openapi");
-        registry.addInterceptor(new AuditInterceptor(audit)).addPathPatterns("/api/**");
-        registry.addInterceptor(new RoleInterceptor(uses)).addPathPatterns("/api/**");
+        // Shortcuts skip interceptors: a rule about who may call what belongs in an AdmissionCheck.
+        registry.addInterceptor(admission).addPathPatterns("/api/**");
         registry.addInterceptor(new ParameterInterceptor()).addPathPatterns("/api/**");
     }
 

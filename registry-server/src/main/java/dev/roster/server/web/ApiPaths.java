@@ -23,6 +23,11 @@ public final class ApiPaths {
         return isBelow(path, "/api") || isBelow(path, "/actuator");
     }
 
+    /** Returns the path pattern of the request's handler. */
+    static String pattern(HttpServletRequest request) {
+        return String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
+    }
+
     /** Returns the variables of the path of a request whose handler was found, by name. */
     static Map<String, String> variables(HttpServletRequest request) {
         Map<String, String> variables = new TreeMap<>();

@@ -1,9 +1,9 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.AdmissionPipeline;
 import dev.roster.server.admission.AuthorizationHeader;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.security.AccessException;
-import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
@@ -59,20 +59,13 @@ final class CallerAuthenticationFilter extends OncePerRequestFilter {
     }
 
     private Optional<Caller> findCaller(HttpServletRequest request) {
-        List<String> headers = Collections.list(request.getHeaders("Authorization"));
-        return switch (headers.size()) {
-            case 0 -> byCertificate(request).or(() -> authenticator.withoutCredentials(request.getRemoteAddr()));
-            case 1 -> Optional.of(
-                    authenticator.authenticate(AuthorizationHeader.parse(headers.getFirst()), request.getRemoteAddr()));
-            default -> throw new UnauthenticatedException("There is more than one header Authorization");
-        };
-    }
-
-    /** A certificate that stands for nobody is none: the server may ask for one for other reasons, as a company's network does. */
-    private Optional<Caller> byCertificate(HttpServletRequest request) {
-        return request.getAttribute(CERTIFICATES) instanceof X509Certificate[] chain && chain.length > 0
-                ? authenticator.known(new Credentials.Certificate(chain[0]), request.getRemoteAddr())
-                : Optional.empty();
+        Credentials sent = AuthorizationHeader.parse(Collections.list(request.getHeaders("Authorization")));
+        if (sent != null) {
+            return Optional.of(authenticator.authenticate(sent, request.getRemoteAddr()));
+        }
+        Credentials certificate = request.getAttribute(CERTIFICATES) instanceof X509Certificate[] chain
+                && chain.length > 0 ? new Credentials.Certificate(chain[0]) : null;
+        return AdmissionPipeline.identify(authenticator, certificate, request.getRemoteAddr());
     }
 
     private void keep(Caller caller, HttpServletRequest request, HttpServletResponse response) {

@@ -1,6 +1,7 @@
 package dev.roster.server.web;
 
 import dev.roster.server.admission.BodyBudget;
+import dev.roster.server.admission.Call.Policy;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
@@ -45,6 +46,7 @@ final class DirectHandler {
     private final List<String> segments;
     private final Object controller;
     private final Method method;
+    private final Policy policy;
     private final JsonMapper json;
     private final List<Argument> arguments;
     private final @Nullable ObjectReader bodyReader;
@@ -79,6 +81,7 @@ final class DirectHandler {
         this.controller = handler.createWithResolvedBean().getBean();
         this.method = handler.getMethod();
         this.method.setAccessible(true);
+        this.policy = HandlerRules.policy(handler, HandlerRules.kind(httpMethod, pattern));
         this.json = json;
         this.arguments = Arrays.stream(method.getParameters()).map(DirectHandler::argument).toList();
         this.bodyReader = arguments.stream().filter(Argument.OfBody.class::isInstance)
@@ -105,17 +108,18 @@ final class DirectHandler {
                 + ": expected the caller, a path variable, an optional header or a record as the body");
     }
 
-    /** Returns the pattern of its path. */
+    Policy policy() {
+        return policy;
+    }
+
     String pattern() {
         return pattern;
     }
 
-    /** Returns the method of the controller, which carries the rules. */
     Method method() {
         return method;
     }
 
-    /** Tells whether it takes a body. */
     boolean takesBody() {
         return bodyReader != null;
     }

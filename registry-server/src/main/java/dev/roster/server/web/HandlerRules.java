@@ -1,5 +1,10 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.Call.Kind;
+import dev.roster.server.admission.Call.Policy;
+import dev.roster.server.admission.Call.Quota;
+import dev.roster.server.admission.Call.RoleCheck;
+import dev.roster.server.security.Role;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -10,10 +15,14 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Refuses to start when a handler below {@code /api} does not say who may call it, or whether the audit log tells of it. */
+/** Turns the annotations of API handlers into admission policies, and fails the start if one is missing. */
 @Component
 final class HandlerRules implements SmartInitializingSingleton {
     private static final Set<RequestMethod> READS = EnumSet.of(RequestMethod.GET, RequestMethod.HEAD);
+
+    /** Served before the member has caught up, so that operators can find out why it has not. */
+    private static final Set<String> STATUS = Set.of("/api/v1/cluster", "/api/v1/cluster/usage", "/api/v1/identity",
+            "/api/v1/openapi");
 
     private final RequestMappingHandlerMapping mapping;
 
@@ -26,20 +35,41 @@ final class HandlerRules implements SmartInitializingSingleton {
         check(mapping.getHandlerMethods());
     }
 
+    static Kind kind(String httpMethod, String pattern) {
+        return switch (httpMethod) {
+            case "GET", "HEAD" -> STATUS.contains(pattern) ? Kind.STATUS : Kind.READ;
+            case "OPTIONS" -> Kind.STATUS;
+            default -> pattern.equals("/api/v1/watch") ? Kind.READ : Kind.WRITE;
+        };
+    }
+
+    static Policy policy(Object handler, Kind kind) {
+        // Spring's own handlers only respond to OPTIONS and to unknown paths.
+        if (!(handler instanceof HandlerMethod method)
+                || method.getBeanType().getPackageName().startsWith("org.springframework.web.")) {
+            return new Policy(kind, Quota.REQUEST, Role.NONE, RoleCheck.NONE, null);
+        }
+        Audited audited = method.getMethodAnnotation(Audited.class);
+        String action = audited != null ? audited.value() : method.hasMethodAnnotation(NotAudited.class) ? "" : null;
+        RequiresRole rule = method.getMethodAnnotation(RequiresRole.class);
+        if (rule != null) {
+            return new Policy(kind, Quota.REQUEST, rule.value(),
+                    rule.anywhere() ? RoleCheck.ANYWHERE : RoleCheck.REQUIRED, action);
+        }
+        if (!method.hasMethodAnnotation(OpenToAll.class)) {
+            throw new IllegalStateException(method + " serves the API without @RequiresRole");
+        }
+        return new Policy(kind, Quota.REQUEST, Role.NONE, RoleCheck.NONE, action);
+    }
+
     static void check(Map<RequestMappingInfo, HandlerMethod> handlers) {
         handlers.forEach((info, method) -> {
-            boolean ofApi = info.getPatternValues().stream().anyMatch(pattern -> pattern.startsWith("/api"));
-            boolean says = method.hasMethodAnnotation(RequiresRole.class)
-                    || method.hasMethodAnnotation(OpenToAll.class);
-            if (ofApi && !says) {
-                throw new IllegalStateException(method + " serves " + info + " without @RequiresRole");
-            }
-            // Without any it answers all of them.
-            Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
-            boolean changes = methods.isEmpty() || !READS.containsAll(methods);
-            if (ofApi && changes && !method.hasMethodAnnotation(Audited.class)
-                    && !method.hasMethodAnnotation(NotAudited.class)) {
-                throw new IllegalStateException(method + " serves " + info + " without @Audited or @NotAudited");
+            if (info.getPatternValues().stream().anyMatch(pattern -> pattern.startsWith("/api"))) {
+                // A mapping without methods serves all of them.
+                Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
+                if (policy(method, Kind.WRITE).action() == null && (methods.isEmpty() || !READS.containsAll(methods))) {
+                    throw new IllegalStateException(method + " serves " + info + " without @Audited or @NotAudited");
+                }
             }
         });
     }

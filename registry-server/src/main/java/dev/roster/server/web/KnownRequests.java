@@ -7,7 +7,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.web.servlet.HandlerMapping;
 
 /**
  * What requests mean that were answered before, by their words: a {@link Shortcut} need not read them again. May be used by any
@@ -44,8 +43,7 @@ public final class KnownRequests<M> {
                 request.getQueryString());
         if (words.length() <= MAX_CHARACTERS && request.getMethod().equals("GET")
                 && request.getParameter("wait") == null) {
-            Known<M> meant = new Known<>(meaning,
-                    String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)),
+            Known<M> meant = new Known<>(meaning, ApiPaths.pattern(request),
                     ApiPaths.variables(request).get("namespace"),
                     "linearizable".equals(request.getParameter("consistency")));
             if (!meant.equals(known.getIfPresent(words))) {

@@ -1,18 +1,18 @@
 package dev.roster.server.web;
 
+import dev.roster.server.admission.AdmissionPipeline;
+import dev.roster.server.admission.AdmissionPipeline.Admission;
 import dev.roster.server.admission.AuthorizationHeader;
-import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.admission.Call;
+import dev.roster.server.admission.Call.Policy;
 import dev.roster.server.admission.RevisionSource;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.security.TokenUses;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import dev.roster.server.web.Shortcut.QuickChange;
@@ -20,7 +20,6 @@ import dev.roster.server.web.Shortcut.QuickRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -28,39 +27,38 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 
 /**
- * The short way of frequent requests, past filters and dispatch: reads are answered by {@link Shortcut}s, changes by {@link Direct}
- * handlers. It is for callers who are known at once, and gives the answers of the long way. May be used by any thread.
+ * Serves frequent requests without servlet filters and Spring MVC: reads by {@link Shortcut}s, writes by {@link Direct}
+ * handlers. Both pass the {@link AdmissionPipeline} and get the same response as from the servlets. Thread-safe.
  */
 @Component
 public final class Shortcuts {
     private static final List<Header> PLAIN = list(ApiSecurity.ANSWER_HEADERS);
     private static final List<Header> SECURE = list(ApiSecurity.SECURE_ANSWER_HEADERS);
 
+    /** A local read never waits, so it takes no quota. A linearizable one waits for its barrier. */
+    private static final Policy LOCAL_READ = readPolicy(Call.Quota.NONE);
+    private static final Policy LINEARIZABLE_READ = readPolicy(Call.Quota.REQUEST);
+
     private final List<Shortcut> shortcuts;
     private final DirectCalls calls;
     private final Authenticator authenticator;
-    private final TokenUses uses;
+    private final AdmissionPipeline pipeline;
     private final RequestIdFilter ids;
     private final LeavingFilter departure;
     private final RevisionSource revisions;
-    private final ConcurrencyLimits concurrency;
-    private final AuditLog audit;
     private final ProblemResolver problems;
     private final ProblemWriter writer;
 
-    Shortcuts(List<Shortcut> shortcuts, DirectCalls calls, Authenticator authenticator, TokenUses uses,
-            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, ConcurrencyLimits concurrency,
-            AuditLog audit,
-            ProblemResolver problems, ProblemWriter writer) {
+    Shortcuts(List<Shortcut> shortcuts, DirectCalls calls, Authenticator authenticator, AdmissionPipeline pipeline,
+            RequestIdFilter ids, LeavingFilter departure, RevisionSource revisions, ProblemResolver problems,
+            ProblemWriter writer) {
         this.shortcuts = List.copyOf(shortcuts);
         this.calls = calls;
         this.authenticator = authenticator;
-        this.uses = uses;
+        this.pipeline = pipeline;
         this.ids = ids;
         this.departure = departure;
         this.revisions = revisions;
-        this.concurrency = concurrency;
-        this.audit = audit;
         this.problems = problems;
         this.writer = writer;
     }
@@ -74,103 +72,91 @@ public final class Shortcuts {
      */
     public record Arrival(String address, boolean secure, String method, String path) {}
 
-    /** Returns the whole answer to a read, null to leave it to filters and handlers. */
+    /** Returns the response to a read, or null to leave the request to the servlets. */
     public @Nullable QuickAnswer read(QuickRequest request, Arrival arrival) {
         for (Shortcut shortcut : shortcuts) {
             Shortcut.Match match = shortcut.match(request);
             if (match != null) {
-                Caller caller = caller(request, arrival.address()).orElse(null);
-                return caller == null || !mayTakeIt(caller, request) ? null : read(match, caller, request, arrival);
+                return read(match, request, arrival);
             }
         }
         return null;
     }
 
-    /** Whoever shows nothing may be a page of another site, which a filter refuses. */
-    private static boolean mayTakeIt(Caller caller, QuickRequest request) {
-        return caller.means() != Caller.Means.NONE || BrowserRules.isNoBrowsers(request);
-    }
-
-    private @Nullable QuickAnswer read(Shortcut.Match match, Caller caller, QuickRequest request, Arrival arrival) {
-        String id = ids.choose(request.header(RequestIdFilter.HEADER));
-        KnownRequests.Known<?> known = match.request();
-        QuickAnswer answer = known.linearizable()
-                ? withinShares(new Attempt(arrival, known.pattern(), known.namespace(), caller, id),
-                        () -> find(match, caller))
-                : find(match, caller);
-        return answer == null ? null : whole(answer, id, arrival);
-    }
-
-    private @Nullable QuickAnswer find(Shortcut.Match match, Caller caller) {
-        try {
-            String namespace = match.request().namespace();
-            if (namespace != null && (match.request().linearizable() || caller.token() != null)) {
-                NamespaceName where = new NamespaceName(namespace);
-                caller.requireSomewhere(Role.READER, where, null);
-                uses.note(caller, Role.READER, where);
-            }
-            return match.answer().find(caller);
-        } catch (ForbiddenException e) {
-            // The handler tells the caller why.
+    private @Nullable QuickAnswer read(Shortcut.Match match, QuickRequest request, Arrival arrival) {
+        Caller caller = caller(request, arrival.address());
+        // A browser without credentials may act for another site, which BrowserRules decides.
+        if (caller == null || (caller.means() == Caller.Means.NONE && !BrowserRules.isNoBrowsers(request))) {
             return null;
         }
+        KnownRequests.Known<?> known = match.request();
+        Call call = new Call(Call.API, known.pattern(), caller, known.namespace(),
+                known.linearizable() ? LINEARIZABLE_READ : LOCAL_READ);
+        return serve(call, Map.of(), request, arrival, () -> {
+            try {
+                return match.answer().find(caller);
+            } catch (ForbiddenException e) {
+                // The handler reports the reason.
+                return null;
+            }
+        });
     }
 
-    /** Makes a change and returns the whole answer; null leaves it to filters and handlers, and nothing was changed then. */
+    /** Returns the response to a write, or null to leave the request to the servlets; nothing was changed then. */
     public @Nullable QuickAnswer change(QuickChange request, Arrival arrival) {
         boolean isUsual = !departure.isLeaving() && BrowserRules.isNoBrowsers(request)
                 && KnownRequests.takesJson(request);
-        DirectCalls.Call call = isUsual ? calls.find(request) : null;
-        Caller caller = call == null ? null : caller(request, arrival.address()).orElse(null);
-        if (call == null || caller == null) {
+        DirectCalls.Call direct = isUsual ? calls.find(request) : null;
+        Caller caller = direct == null ? null : caller(request, arrival.address());
+        if (direct == null || caller == null) {
             return null;
         }
-        String id = ids.choose(request.header(RequestIdFilter.HEADER));
-        QuickAnswer answer = withinShares(
-                new Attempt(arrival, call.handler().pattern(), call.variables().get("namespace"), caller, id),
-                () -> calls.make(call, caller));
-        return answer == null ? null : whole(answer, id, arrival);
+        Call call = new Call(Call.API, direct.handler().pattern(), caller, direct.variables().get("namespace"),
+                direct.handler().policy());
+        return serve(call, direct.variables(), request, arrival, () -> calls.invoke(direct, caller));
     }
 
-    private Optional<Caller> caller(QuickRequest request, String address) {
-        List<String> shown = request.headers(HttpHeaders.AUTHORIZATION);
+    private @Nullable Caller caller(QuickRequest request, String address) {
         try {
-            return switch (shown.size()) {
-                case 0 -> authenticator.withoutCredentials(address);
-                case 1 -> authenticator.known(AuthorizationHeader.parse(shown.getFirst()), address);
-                default -> Optional.empty();
-            };
+            return AdmissionPipeline.identify(authenticator,
+                    AuthorizationHeader.parse(request.headers(HttpHeaders.AUTHORIZATION)), address).orElse(null);
         } catch (UnauthenticatedException e) {
-            // The filter tells the caller why.
-            return Optional.empty();
+            // The authentication filter reports the reason.
+            return null;
         }
     }
 
-    /** A request that may wait or fail. */
-    private record Attempt(Arrival arrival, String pattern, @Nullable String namespace, Caller caller, String id) {}
-
-    /** Counts a request against the shares of caller and namespace, answers its failure, and records what it has begun to do. */
-    private @Nullable QuickAnswer withinShares(Attempt attempt, Callable<@Nullable QuickAnswer> work) {
+    private @Nullable QuickAnswer serve(Call call, Map<String, String> target, QuickRequest request, Arrival arrival,
+            Callable<@Nullable QuickAnswer> work) {
+        String id = ids.choose(request.header(RequestIdFilter.HEADER));
         long revision = revisions.current();
-        MDC.put(RequestIdFilter.MDC_KEY, attempt.id());
-        Runnable taken = () -> {};
+        // A local read logs nothing unless it fails, and the MDC costs a map per request.
+        if (call.policy().quota() != Call.Quota.NONE) {
+            MDC.put(RequestIdFilter.MDC_KEY, id);
+        }
+        Admission admission = null;
+        String outcome = null;
         try {
-            taken = concurrency.takeRequest(attempt.caller(), attempt.namespace());
+            admission = pipeline.admit(call);
+            admission.enter(target, id);
             QuickAnswer answer = work.call();
-            if (answer == null) {
-                return null;
-            }
-            AuditContext.current().ifPresent(act -> audit.record(act, AuditLog.DONE));
-            return withRevision(answer, revision);
+            outcome = answer == null ? null : AuditLog.DONE;
+            return answer == null ? null : whole(withRevision(answer, revision), id, arrival);
         } catch (Exception e) {
+            MDC.put(RequestIdFilter.MDC_KEY, id);
             ProblemReport report = problems.report(e);
-            AuditContext.current().ifPresent(act -> audit.record(act, report.kind().code()));
-            return withRevision(writer.answer(report, e, attempt.arrival(), attempt.pattern(), attempt.id()), revision);
+            outcome = report.kind().code();
+            return whole(withRevision(writer.answer(report, e, arrival, call.operation(), id), revision), id, arrival);
         } finally {
-            taken.run();
-            AuditContext.end();
+            if (admission != null) {
+                admission.close(outcome);
+            }
             MDC.remove(RequestIdFilter.MDC_KEY);
         }
+    }
+
+    private static Policy readPolicy(Call.Quota quota) {
+        return new Policy(Call.Kind.READ, quota, Role.READER, Call.RoleCheck.ANYWHERE, null);
     }
 
     private static QuickAnswer withRevision(QuickAnswer answer, long revision) {

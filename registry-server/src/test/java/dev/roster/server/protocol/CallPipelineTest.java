@@ -2,6 +2,7 @@ package dev.roster.server.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.admission.AdmissionPipeline;
 import dev.roster.server.admission.BodyBudget;
 import dev.roster.server.admission.CatchUp;
 import dev.roster.server.admission.ConcurrencyLimits;
@@ -295,14 +296,25 @@ class CallPipelineTest {
         assertThat(deeds).extracting(Deed::outcome).containsExactly("invalid-argument");
     }
 
+    @Test
+    void recordsTheUseOfATokenAlsoIfTheWorkThrows() {
+        assertThat(gate.call(PUT, here, token, _ -> {
+            throw ProblemException.invalidArgument("key", "", "a key");
+        })).isCompletedExceptionally();
+
+        assertThat(uses.find(issued.token().id())).map(TokenUses.Use::role).contains(Role.APPLICATION);
+    }
+
     private void open(Role anonymous, AuditDetail detail, AddressRange... networks) {
-        audit = new ProtocolAudit(new AuditLog(deeds::add, _ -> {}), detail);
+        AuditLog log = new AuditLog(deeds::add, _ -> {});
+        audit = new ProtocolAudit(log, detail);
+        ConcurrencyLimits limits = ConcurrencyLimits.of(2, 2, quotas, meters);
         CallerCache callers = new CallerCache(authenticator(), new AnonymousAccess(anonymous, List.of(networks)),
                 local::revision);
         gates = new CallPipelines(Map.of(Protocol.ETCD, SHOP),
-                new CallPipelines.Parts(callers, ConcurrencyLimits.of(2, 2, quotas, meters), bodies, lasting, audit,
-                        uses,
-                        new ProblemTable(List.of()), new CatchUp(() -> true), Thread::startVirtualThread, meters));
+                new CallPipelines.Parts(callers, limits, bodies, lasting, audit,
+                        new AdmissionPipeline(new CatchUp(() -> true), limits, log, uses, List.of()),
+                        new ProblemTable(List.of()), Thread::startVirtualThread, meters));
         gate = gates.of(Protocol.ETCD);
     }
 
