@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that every call passes, in this order: caller, catch-up, quota, audit context, role, {@link AdmissionCheck}s,
- * token use; after the work, the audit entry. Servlets, shortcuts and foreign protocols all use it. Thread-safe.
+ * The steps that every call passes, in this order: caller, catch-up, quota, audit context, role,
+ * {@link AdmissionCheck}s, token use; after the work, the audit entry. Servlets, shortcuts and foreign protocols all
+ * use it. Thread-safe.
  */
 public final class AdmissionPipeline {
     private static final Runnable NOTHING_TAKEN = () -> {};

@@ -9,18 +9,14 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the header {@code Authorization}: Bearer of RFC 6750, Basic of RFC 7617 in UTF-8. */
+/** Parses the {@code Authorization} header: Bearer (RFC 6750) or Basic (RFC 7617) in UTF-8. */
 public final class AuthorizationHeader {
 
     private static final String ACCEPTED = "Send a token (Authorization: Bearer …) or name and password (Basic)";
 
     private AuthorizationHeader() {}
 
-    /**
-     * Returns the credentials in a header.
-     *
-     * @throws UnauthenticatedException if it has neither form
-     */
+    /** Returns the credentials in a header, or throws {@link UnauthenticatedException} if it has neither form. */
     public static Credentials parse(String header) {
         int space = header.indexOf(' ');
         String scheme = space < 0 ? header : header.substring(0, space);

@@ -11,16 +11,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Memory that the bodies of all requests together may take at this member, while they are read and worked on. Nobody waits for it:
- * who asks for more than there is is refused. One caller has at most half, unless one body alone takes more. Small bodies have a
- * part of their own, so that heartbeats and sign-ins are read while large ones take up all the rest. Thread-safe.
+ * Bounds the memory that all request bodies take at this member. A request over the budget is rejected, never queued.
+ * One caller gets at most half, unless a single body needs more. Small bodies have a reserve, so that heartbeats and
+ * logins pass while large bodies use up the rest. Thread-safe.
  */
 public final class BodyBudget {
 
-    /** Largest body that is small. */
     public static final int SMALL_BYTES = 16 * 1024;
 
-    /** Part of the memory, by division, that is kept for small bodies. */
+    /** One eighth of the memory is reserved for small bodies. */
     private static final int SMALL_PART = 8;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -29,12 +28,6 @@ public final class BodyBudget {
     private final Pool large;
     private final Counter refused;
 
-    /**
-     * Makes it.
-     *
-     * @param bytes most memory that bodies may take
-     * @param meters told how much is taken, and how often there was no more
-     */
     public BodyBudget(long bytes, MeterRegistry meters) {
         this.small = new Pool(bytes / SMALL_PART);
         this.large = new Pool(bytes - bytes / SMALL_PART);
@@ -49,17 +42,11 @@ public final class BodyBudget {
         return large.size;
     }
 
-    /** Returns how much is taken. */
     long taken() {
         return small.taken() + large.taken();
     }
 
-    /**
-     * Takes memory for a body that has been read already.
-     *
-     * @return gives it back
-     * @throws ProblemException if there is no more
-     */
+    /** Takes memory for a body that is already read, or throws {@link ProblemException}. Returns what releases it. */
     public Runnable take(String by, long bytes) {
         Portion portion = new Portion();
         if (bytes > 0) {
@@ -68,24 +55,17 @@ public final class BodyBudget {
         return portion::close;
     }
 
-    /** Returns what one request takes of it, nothing at first. */
     public Portion portion() {
         return new Portion();
     }
 
-    /** What one request has; given back as a whole. For one thread at a time. */
+    /** The memory of one request, released as a whole. For one thread at a time. */
     public final class Portion implements AutoCloseable {
         private String holder = "";
         private long ofSmall;
         private long ofLarge;
 
-        /**
-         * Takes some more.
-         *
-         * @param by who sends the body
-         * @param isSmall whether the body is a small one, as far as is known
-         * @throws ProblemException if there is no more, with status 503
-         */
+        /** Takes more memory for the sender {@code by}, or throws a {@link ProblemException} with status 503. */
         public void take(String by, long bytes, boolean isSmall) {
             if (ofSmall + ofLarge == 0) {
                 holder = by;

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Refuses reads, on every edge, until this member has had all data once. While it replays its log it shows each state that there ever
- * was, beginning with an empty one. Thread-safe.
+ * Rejects reads until this member has caught up once: while it replays its log, it passes through old states. Writes
+ * may pass, because the store checks their conditions on commit. Thread-safe.
  */
 public final class CatchUp {
 
@@ -17,7 +17,7 @@ public final class CatchUp {
     private final BooleanSupplier caughtUp;
     private volatile boolean done;
 
-    /** @param caughtUp is not asked again once it has said yes */
+    /** @param caughtUp not called again once it has returned true */
     public CatchUp(BooleanSupplier caughtUp) {
         this.caughtUp = caughtUp;
     }

@@ -8,17 +8,15 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What one caller and one namespace may have of this member at the same time, by whichever edge they come. */
+/** The limits on concurrent requests and streams per caller and per namespace, shared by all edges. */
 public record ConcurrencyLimits(CallerQuota callerRequests, CallerQuota callerStreams, NamespaceLoad namespaceRequests,
         NamespaceLoad namespaceStreams) {
 
-    /** Requests are short, but for those that wait. */
     private static final Duration RETRY_REQUEST = Duration.ofSeconds(1);
 
-    /** Streams end now and then. */
     private static final Duration RETRY_STREAM = Duration.ofSeconds(5);
 
-    /** Makes them with the limits of one caller; those of namespaces are in their quotas. */
+    /** Takes the limits of one caller; those of a namespace come from its quota. */
     public static ConcurrencyLimits of(int maxRequests, int maxStreams, Quotas quotas, MeterRegistry meters) {
         return new ConcurrencyLimits(new CallerQuota("requests", maxRequests, RETRY_REQUEST, meters),
                 new CallerQuota("streams", maxStreams, RETRY_STREAM, meters),

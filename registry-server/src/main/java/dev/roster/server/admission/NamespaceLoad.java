@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 
 /**
- * Bounds how much of something each namespace may have at the same time at this member, as its {@link NamespaceQuota} says. One without a
- * limit is not counted. Thread-safe.
+ * Limits the concurrent requests or streams of each namespace at this member, by its {@link NamespaceQuota}. A
+ * namespace without a limit is not counted. Thread-safe.
  */
 public final class NamespaceLoad {
     private final String what;
@@ -29,13 +29,7 @@ public final class NamespaceLoad {
     private final Counter refused;
     private final ConcurrentHashMap<NamespaceName, Integer> taken = new ConcurrentHashMap<>();
 
-    /**
-     * Makes it.
-     *
-     * @param what what is counted, in the plural, such as {@code requests}
-     * @param limit finds the most of it in a quota
-     * @param retryAfter when it is worth while to try again
-     */
+    /** @param what what is counted, in the plural, such as {@code requests} */
     public NamespaceLoad(String what, Quotas quotas, ToIntFunction<NamespaceQuota> limit, Duration retryAfter,
             MeterRegistry meters) {
         this.what = what;
@@ -52,10 +46,9 @@ public final class NamespaceLoad {
     }
 
     /**
-     * Takes one in each namespace.
+     * Takes one in each namespace, or none and throws a {@link ProblemException} with status 429.
      *
-     * @return gives them back; it may be run twice
-     * @throws ProblemException if one has as many as it may, with status 429; nothing is taken then
+     * @return releases them; idempotent
      */
     public Runnable take(Collection<NamespaceName> namespaces) {
         Set<NamespaceName> counted = new TreeSet<>();

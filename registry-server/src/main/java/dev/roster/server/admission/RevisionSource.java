@@ -1,6 +1,6 @@
 package dev.roster.server.admission;
 
-/** Tells the revision that this member's replica has reached. Never waits; may be called by any thread. */
+/** The revision that this member's replica has reached. Never blocks. Thread-safe. */
 @FunctionalInterface
 public interface RevisionSource {
 

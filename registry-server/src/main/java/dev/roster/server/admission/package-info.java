@@ -1,4 +1,4 @@
-/** What a call must pass before it reaches a feature, on every edge: credentials, readiness and limits. */
+/** The {@link dev.roster.server.admission.AdmissionPipeline} that every call passes, and the limits it applies. */
 @NullMarked
 package dev.roster.server.admission;
 

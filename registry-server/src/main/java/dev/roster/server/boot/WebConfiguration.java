@@ -37,13 +37,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Connects the plumbing of the edges with Jetty, Jackson and the store. */
+/** Configures Jetty and Jackson. */
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration {
 
     /**
-     * Connections that wait until they are accepted, as far as the system allows (Linux: net.core.somaxconn). With the 50 of the JDK
-     * the system drops some of a thousand that come at once, and their clients try again only after a second.
+     * The accept backlog, capped by the system (Linux: net.core.somaxconn). With the JDK's 50, some of a thousand
+     * simultaneous connections are dropped and retried only after a second.
      */
     private static final int ACCEPT_QUEUE = 4096;
 
@@ -73,7 +73,7 @@ class WebConfiguration {
         });
     }
 
-    /** Left to themselves, Spring Boot and Jetty make folders in the system's temporary one, which outlive a killed process. */
+    /** By default Spring Boot and Jetty create temporary folders, which outlive a killed process. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> jettyFolders(DataDirectory data) {
         return factory -> {
@@ -88,14 +88,14 @@ class WebConfiguration {
         return new InnerHttpClient();
     }
 
-    /** The address is one that is served without security, too; requests for it never leave the process. */
+    /** This host name is also served without security; the requests never leave the process. */
     @Bean
     ServerLink.Own consoleLink(InnerHttpClient client, ServerProperties server) {
         String path = server.getServlet().getContextPath();
         return new ServerLink.Own(URI.create("http://127.0.0.1" + (path == null ? "" : path)), client);
     }
 
-    /** Before what is set for all connectors, such as the size of headers. */
+    /** Runs first, so that settings for all connectors, such as the header size, apply to it. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> innerConnector(InnerHttpClient client) {
@@ -108,7 +108,7 @@ class WebConfiguration {
                 .addServerCustomizers(server -> server.setErrorHandler(new JettyProblems(problems)));
     }
 
-    /** Below a context path, or where a filter says who calls, all changes go the long way. */
+    /** Writes take no shortcut below a context path, or if a filter reads forwarded headers. */
     @Bean
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> jettyHandlers(ObjectProvider<Shortcuts> shortcuts,
             ObjectProvider<MeterRegistry> meters, RosterProperties properties, ServerProperties settings,

@@ -14,36 +14,33 @@ import org.eclipse.jetty.util.thread.Invocable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps bodies from holding up others: the slow ones by an end, the large ones by turns.
+ * Keeps slow and large request bodies from delaying other requests.
  *
- * <p>Whoever sends half of a body and then nothing would otherwise keep, for as long as a connection may be idle, the memory that was
- * set aside for it. Only the time is counted for which the server waits for the sender. Large bodies that are there already are read
- * by a few requests at a time, so that all other requests find a processor.
+ * <p>A slow body times out, because it holds the memory reserved for it; only time spent waiting for the sender counts.
+ * Large bodies are read by a few requests at a time, which leaves CPU time for the others.
  */
 public final class BodyRateLimit extends Handler.Wrapper {
 
-    /** After which a body that brings nothing at all is given up. */
     private static final long MAX_SILENCE_MILLIS = 10_000;
 
-    /** How long the server waits for a body however slow it is. */
+    /** How long any body may take before the minimum rate applies. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** What a body has to bring in a second then: far less than any line on which somebody would send one. */
+    /** Far below the speed of any real connection. */
     private static final long MIN_BYTES_PER_SECOND = 16 * 1024;
 
     /** Bodies up to this length cost no more than requests without one. */
     private static final long SMALL_BYTES = 16 * 1024;
 
-    /** After which a request goes on without a turn: another may wait for something else before it reads its body. */
+    /** A request stops waiting for a turn after this time: the holder may be blocked on something else. */
     private static final long MAX_TURN_SECONDS = 5;
 
     /**
-     * Requests with larger bodies that may use a processor at once, until their body is read. Virtual threads give way only where they
-     * wait, which one that always finds more to read never does: hundreds of them would keep all other requests waiting.
+     * Limits how many large bodies are read at once. A virtual thread yields only when it blocks, so hundreds that
+     * always find more to read would starve all other requests.
      */
     private final Semaphore turns;
 
-    /** Makes it in front of the other handlers. */
     public BodyRateLimit(Handler rest, int processors) {
         super(rest);
         this.turns = new Semaphore(Math.max(1, processors - 1), true);
@@ -63,7 +60,7 @@ public final class BodyRateLimit extends Handler.Wrapper {
         }
     }
 
-    /** A request that names no length has a body only if that comes in chunks: others, which may wait long, have none. */
+    /** Without a length, only a chunked request has a body. Others, such as long polls, must not take a turn. */
     private static boolean isLarge(Request request) {
         return request.getLength() > SMALL_BYTES
                 || (request.getLength() < 0 && request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING));

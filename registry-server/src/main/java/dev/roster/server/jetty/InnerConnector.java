@@ -10,15 +10,14 @@ import org.eclipse.jetty.server.MemoryConnector;
 import org.eclipse.jetty.server.Server;
 
 /**
- * A way into the web server through memory that behaves like a socket: a sender goes on while the other end works, and waits when
- * that is far behind.
+ * An in-memory connector that behaves like a socket: the sender runs concurrently and gets backpressure.
  *
- * <p>Jetty's own has no bound, and may handle a request on the thread that sends it. A handler then waits for the rest of a body that
+ * <p>Jetty's own is unbounded and may handle a request on the sending thread. The handler then waits for a body that
  * only its own thread could send.
  */
 final class InnerConnector extends MemoryConnector {
 
-    /** What may be under way in one direction: more than any answer that a page is made from. */
+    /** Per direction; more than any response that a console page is built from. */
     static final int MAX_PENDING_BYTES = 16 * 1024 * 1024;
 
     private final ThreadFactory threads = Thread.ofVirtual().name("console-", 0).inheritInheritableThreadLocals(false)

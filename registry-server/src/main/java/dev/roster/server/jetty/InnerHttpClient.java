@@ -49,20 +49,19 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings requests of the embedded console to the web server of this process through memory. So it does not matter where the server
- * listens, what its certificate says and whether it wants one of its callers; and since nobody else comes in this way,
- * {@code X-Forwarded-For} is believed here.
+ * Sends the requests of the embedded console to this process's web server through memory, independent of its address
+ * and TLS settings. No other client can use this connector, so {@code X-Forwarded-For} is trusted.
  *
- * <p>Large bodies, such as backups, pass in pieces both ways. It follows no redirects and keeps no cookies.
+ * <p>Large bodies, such as backups, are streamed both ways. It follows no redirects and keeps no cookies.
  */
 public final class InnerHttpClient extends HttpClient {
 
     private static final int PIECE_BYTES = 16 * 1024;
 
-    /** After which a body that does not move is given up, unless its request has more time. */
+    /** Idle timeout of a body, unless its request has a longer timeout. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    /** Requests that are under way at once; others wait until one of them is answered. */
+    /** Further requests wait for a free connection. */
     private static final int MAX_CONNECTIONS = 1024;
 
     private static final String FORWARDED_FOR = "X-Forwarded-For";
@@ -70,7 +69,7 @@ public final class InnerHttpClient extends HttpClient {
     private final org.eclipse.jetty.client.HttpClient client = new org.eclipse.jetty.client.HttpClient();
     private volatile @Nullable MemoryTransport transport;
 
-    /** Makes a client that reaches nobody before it has {@linkplain #enter entered} a server. */
+    /** The client works only after {@link #enter}. */
     public InnerHttpClient() {
         client.setExecutor(new VirtualThreadPool());
         client.setFollowRedirects(false);
@@ -78,13 +77,13 @@ public final class InnerHttpClient extends HttpClient {
         client.setMaxConnectionsPerDestination(MAX_CONNECTIONS);
     }
 
-    /** Opens the way into a server, which has not started yet. It is there while the server runs. */
+    /** Adds the connector to a server that has not started yet. */
     public void enter(Server server) {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
         MemoryConnector connector = new InnerConnector(server, configuration);
-        // Its metrics have the name.
+        // The name is a tag of the connector's metrics.
         connector.setName("console");
         server.addConnector(connector);
         server.addBean(client);
@@ -131,7 +130,7 @@ public final class InnerHttpClient extends HttpClient {
         Request translated = translate(request).idleTimeout(Math.max(patienceMillis, IDLE.toMillis()),
                 TimeUnit.MILLISECONDS);
         InputStreamResponseListener listener = new InputStreamResponseListener();
-        // Sending may wait for a file, and the caller is to wait no longer than it has said.
+        // Sending may block on a file, and the caller's timeout must still hold.
         client.getExecutor().execute(() -> translated.send(listener));
         try {
             Response response = listener.get(patienceMillis, TimeUnit.MILLISECONDS);
@@ -207,10 +206,10 @@ public final class InnerHttpClient extends HttpClient {
         return HttpHeaders.of(headers, (name, value) -> true);
     }
 
-    /** Hands an answer on, piece by piece, as fast as its reader asks for it. */
+    /** Passes on a response body at the pace of its subscriber. */
     private static final class Delivery implements Flow.Subscription {
 
-        /** More pieces than any answer has: what a reader gets who asks for all. */
+        /** Stands for unbounded demand. */
         private static final int ALL = 1 << 28;
 
         private final Semaphore demand = new Semaphore(0);

@@ -11,10 +11,10 @@ import org.eclipse.jetty.io.MemoryEndPointPipe;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Pipes through memory whose readers are woken by every write.
+ * In-memory pipes without lost wake-ups.
  *
- * <p>In Jetty 12.1.15 a reader sees that nothing is there and then asks to be woken, under a lock that the writer does not take. What is
- * written in between wakes nobody, and lies there until the connection times out. So here whoever wakes a reader waits for that lock first.
+ * <p>In Jetty 12.1.15 a reader finds no data and then registers for a wake-up, under a lock that the writer does not
+ * take. Data written in between stays unread until the connection times out. Here the waker takes that lock first.
  */
 final class InnerPipes {
     private InnerPipes() {}
@@ -31,7 +31,7 @@ final class InnerPipes {
         return pipe;
     }
 
-    /** Flushing nothing takes the lock of an end, and does no more. */
+    /** An empty flush only takes and releases the endpoint's lock. */
     private static void passLock(EndPoint end) {
         try {
             end.flush();

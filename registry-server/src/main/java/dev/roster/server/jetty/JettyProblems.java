@@ -14,16 +14,15 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Answers what Jetty itself refuses before a request reaches Spring (a request line that is not HTTP, headers that are too
- * large, an ambiguous path) with a problem document like any other, and without a word of Jetty.
+ * Responds with a problem document to what Jetty rejects before Spring sees it: an invalid request line, oversized
+ * headers, an ambiguous path. The response does not mention Jetty.
  */
 public final class JettyProblems extends ErrorHandler {
-    /** What Jetty has for the path of a request whose first line it could not read. */
+    /** Jetty's placeholder path for an unreadable request line. */
     private static final String UNREAD = "/badMessage";
 
     private final ProblemWriter problems;
 
-    /** Makes it. */
     public JettyProblems(ProblemWriter problems) {
         this.problems = problems;
     }
@@ -47,7 +46,7 @@ public final class JettyProblems extends ErrorHandler {
             return true;
         }
         if (path.equals(UNREAD)) {
-            // Nobody knows who asks, or for what. Browsers follow this; programs read the document.
+            // The kind of client is unknown: browsers follow this header, programs read the document.
             response.getHeaders().put("Refresh", "0; url=" + MalformedAddress.PAGE);
         }
         ProblemReport report = status == HttpStatus.BAD_REQUEST_400 && path.contains("//")

@@ -27,8 +27,8 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests by {@link Shortcuts} before they become those of a servlet, with all its filters. They are counted and timed by
- * the same meters as all others, so the very first request is left to Spring, which shows their tags.
+ * Offers requests to {@link Shortcuts} before the servlets see them. They are timed by Spring's own meter, so the first
+ * request is left to Spring, which reveals the meter's tags.
  */
 public final class ShortcutHandler extends Handler.Wrapper {
     private static final String METER = "http.server.requests";
@@ -40,9 +40,9 @@ public final class ShortcutHandler extends Handler.Wrapper {
     private volatile @Nullable Tags tags;
 
     /**
-     * Makes it. The suppliers are asked when requests come, since the server that has this handler is made before them.
+     * The suppliers are called lazily, because the web server is created before their beans.
      *
-     * @param servedHost tells the names of this server under which a change may go the short way
+     * @param servedHost the host names for which a write may take a shortcut
      */
     public ShortcutHandler(Handler rest, Supplier<Shortcuts> shortcuts, Supplier<MeterRegistry> meters,
             Predicate<String> servedHost) {
@@ -68,7 +68,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
         Timer timer = timer(model, new Kind(request.getMethod(), answer.pattern(), answer.status()));
         response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback.getInvocationType(), () -> {
             timer.record(System.nanoTime() - request.getBeginNanoTime(), TimeUnit.NANOSECONDS);
-            // A refusal comes before the body is read, and a connection that closes meanwhile may take it along.
+            // A rejection precedes the body. Closing with unread bytes could lose the response.
             Content.Source.consumeAll(request, callback);
         }, callback::failed));
         return true;
@@ -90,7 +90,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
                 : null;
     }
 
-    /** Returns the tags that Spring gives to its own meters, null until it has answered a request. */
+    /** Returns the tags of Spring's meter, null until Spring has served a request. */
     private @Nullable Tags tagsOfSpring() {
         if (tags == null) {
             Timer model = meters.get().find(METER).tag("exception", "none").timer();
@@ -110,7 +110,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
     /** A request as shortcuts see it. For one thread. */
     private static final class Asked implements QuickChange {
         private final Request request;
-        /** What reading the body has brought, null while it is unread. */
+        /** The body or the failure to read it; null while it is unread. */
         private Content.@Nullable Chunk body;
 
         Asked(Request request) {
@@ -163,7 +163,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
             }
         }
 
-        /** Returns the request for the next handler, which finds the body, or the failure to read it, as it was here. */
+        /** Returns the request for the next handler, with the body or the read failure replayed. */
         Request unread() {
             return body == null ? request : new Request.Wrapper(request) {
                 @Override

@@ -1,8 +1,8 @@
 /**
- * What the HTTP server does below the servlets: it answers frequent requests before the filters, paces the reading of bodies, words its own
- * refusals as the API does, and lets the console call the API without a socket.
+ * The Jetty layer below the servlets: shortcuts, pacing of bodies, problem documents for Jetty's own rejections, and
+ * the console's in-memory connection to the API.
  *
- * <p>Knows Jetty and {@code web}, and no feature. Only {@code boot} uses it, so that no edge depends on which server carries it.
+ * <p>Knows Jetty and {@code web}, but no feature. Only {@code boot} uses it.
  */
 @NullMarked
 package dev.roster.server.jetty;

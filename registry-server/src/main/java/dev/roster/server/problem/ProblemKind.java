@@ -5,8 +5,8 @@ import java.util.Locale;
 import org.slf4j.event.Level;
 
 /**
- * The one table of problems: what a program sees as {@code code}, the HTTP status, the title, and how loudly the server
- * logs it. Codes are part of the API; {@code docs/reference/errors.md} lists them, and a test compares.
+ * All problems, with code, HTTP status, title and log level. Codes are part of the API; a test compares them with
+ * {@code docs/reference/errors.md}.
  */
 public enum ProblemKind {
     MALFORMED_REQUEST(400, "The request is not valid HTTP", Level.DEBUG), //
@@ -90,17 +90,15 @@ public enum ProblemKind {
         return URI.create("https://roster.dev/problems/" + code());
     }
 
-    /** Returns the HTTP status. */
     public int status() {
         return status;
     }
 
-    /** Returns the kind in a few words, the same for every occurrence. */
     public String title() {
         return title;
     }
 
-    /** Returns how loudly the server logs an occurrence; with a stack trace from {@code ERROR} on. */
+    /** Returns the log level; {@code ERROR} also logs the stack trace. */
     public Level level() {
         return level;
     }

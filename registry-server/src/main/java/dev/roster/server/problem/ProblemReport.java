@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentRevision the store revision, null if that is not the question
  * @param oldestRevision the oldest revision that can be read, null if that is not the question
  * @param retryAfter when to try again, null if that is of no use
- * @param headers further headers of the answer
+ * @param headers further headers of the response
  */
 public record ProblemReport(ProblemKind kind, String detail, List<Violation> violations, @Nullable Long currentVersion,
         @Nullable Long currentRevision, @Nullable Long oldestRevision, @Nullable Duration retryAfter,
@@ -32,30 +32,18 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
         headers = Map.copyOf(headers);
     }
 
-    /**
-     * Reports a problem of a kind.
-     *
-     * @param detail null says no more than the title of the kind
-     */
+    /** @param detail null to use the title of the kind */
     public static ProblemReport of(ProblemKind kind, @Nullable String detail) {
         return new ProblemReport(kind, detail == null ? kind.title() : detail, List.of(), null, null, null, null,
                 Map.of());
     }
 
-    /**
-     * Reports one invalid field.
-     *
-     * @param value what was given; null when it was absent or is secret
-     */
+    /** @param value the rejected value; null if it was absent or is secret */
     public static ProblemReport invalidArgument(String field, @Nullable Object value, String expected) {
         return of(ProblemKind.INVALID_ARGUMENT, field + ": expected " + expected).withViolation(field, value, expected);
     }
 
-    /**
-     * Reports a path that was refused before anybody looked what is there. A missing name is by far the usual reason.
-     *
-     * @param path still percent-encoded
-     */
+    /** Reports a path (still percent-encoded) that was rejected before routing, usually for a missing name. */
     public static ProblemReport ofRefusedPath(String path) {
         String cure = path.contains("/keys/") ? ". Name such a key by /keys/-?key=…" : "";
         return path.contains("//")
@@ -69,7 +57,6 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
         return withViolation(new Violation(field, value == null ? null : cut(value.toString()), expected, null, null));
     }
 
-    /** Adds an invalid field. */
     public ProblemReport withViolation(Violation violation) {
         List<Violation> all = new ArrayList<>(violations);
         all.add(violation);
@@ -77,31 +64,27 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
                 headers);
     }
 
-    /** Names the version that is current. */
     public ProblemReport withCurrentVersion(long version) {
         return new ProblemReport(kind, detail, violations, version, currentRevision, oldestRevision, retryAfter,
                 headers);
     }
 
-    /** Names the store revision. */
     public ProblemReport withCurrentRevision(long revision) {
         return new ProblemReport(kind, detail, violations, currentVersion, revision, oldestRevision, retryAfter,
                 headers);
     }
 
-    /** Names the oldest revision that can be read. */
     public ProblemReport withOldestRevision(long revision) {
         return new ProblemReport(kind, detail, violations, currentVersion, currentRevision, revision, retryAfter,
                 headers);
     }
 
-    /** Says when to try again; told in whole seconds, at least 1. */
+    /** The delay is sent in whole seconds, at least 1. */
     public ProblemReport withRetryAfter(Duration after) {
         return new ProblemReport(kind, detail, violations, currentVersion, currentRevision, oldestRevision, after,
                 headers);
     }
 
-    /** Adds a header of the answer. */
     public ProblemReport withHeader(String name, String value) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put(name, value);
@@ -109,7 +92,7 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
                 all);
     }
 
-    /** Returns as much of a value as is told. */
+    /** Truncates a value to the length that a report shows. */
     public static String cut(String value) {
         return value.length() <= MAX_VALUE_CHARACTERS ? value : value.substring(0, MAX_VALUE_CHARACTERS - 1) + "…";
     }

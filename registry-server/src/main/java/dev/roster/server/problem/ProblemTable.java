@@ -39,7 +39,7 @@ public final class ProblemTable {
         return mapping.report(mapping.family().cast(exception));
     }
 
-    /** Returns what an asynchronous handler has failed with. */
+    /** Returns the cause inside the failure of a future. */
     public static Throwable unwrap(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return (thrown instanceof CompletionException || thrown instanceof ExecutionException) && cause != null

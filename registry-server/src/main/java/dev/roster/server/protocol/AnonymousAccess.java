@@ -31,7 +31,7 @@ public record AnonymousAccess(Role role, List<AddressRange> networks) {
                 : Optional.empty();
     }
 
-    /** Returns a caller who may do nothing. */
+    /** Returns a caller without rights. */
     static Caller nobody(String address) {
         return caller(Map.of(), address);
     }

@@ -1,9 +1,9 @@
 package dev.roster.server.protocol;
 
-/** How much the audit log tells of ordinary writes. */
+/** How the audit log records ordinary writes. */
 public enum AuditDetail {
-    /** A caller's first write of a kind has an entry; then one entry now and then counts the rest. */
+    /** A caller's first write of a kind gets an entry; a periodic entry counts the rest. */
     SUMMARY,
-    /** Each has an entry, which is stored with it. */
+    /** Each write gets an entry, stored in the same transaction. */
     EVERY
 }

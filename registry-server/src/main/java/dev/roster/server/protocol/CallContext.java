@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call on its way through a {@link CallPipeline}. Its steps follow one another, each perhaps on another thread, and every way leads to
- * {@link #finish} exactly once. Whoever ends it from outside touches only the result, so there is no lock.
+ * One call in a {@link CallPipeline}. Its steps run in sequence, possibly on different threads, and every path reaches
+ * {@link #finish} exactly once. Ending it from outside touches only the result, so it needs no lock.
  */
 final class CallContext<T> {
 
@@ -69,7 +69,7 @@ final class CallContext<T> {
         try {
             step.run();
         } catch (RuntimeException | Error e) {
-            // The edge of the call: whatever it is, shares are given back and the client is told.
+            // Whatever was thrown, the quota must be released and the client must get a response.
             finish(null, e);
         }
     }
@@ -116,7 +116,7 @@ final class CallContext<T> {
         }
     }
 
-    /** A browser adds its address, its certificate and a password that was once typed to whatever a page sends, but no token. */
+    /** A browser adds its address, certificate and saved password to the requests of any page, but never a token. */
     private void checkOrigin(Caller caller, @Nullable Credentials shown) {
         Caller.Means means = caller.means();
         boolean byToken = means == Caller.Means.TOKEN

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one way from a protocol to the features. It does for a call what {@code web} does for a request of the API: finds out who calls,
- * takes their share, says what the audit log is to tell, and measures. Thread-safe; never blocks.
+ * The edge of one foreign protocol: identifies the caller without blocking the event loop, takes the call through the
+ * {@link dev.roster.server.admission.AdmissionPipeline}, and times it. Thread-safe; never blocks.
  */
 public final class CallPipeline {
 
@@ -59,34 +59,34 @@ public final class CallPipeline {
         return namespace;
     }
 
-    /** Makes a call of which the audit log names no target. */
+    /** Runs a call whose audit entry has no target. */
     public <T> CompletableFuture<T> call(Operation operation, Peer peer, @Nullable Credentials credentials,
             Function<Caller, CompletableFuture<T>> work) {
         return call(operation, peer, credentials, Map::of, work);
     }
 
     /**
-     * Makes a call.
+     * Runs a call.
      *
-     * @param credentials null if the client has sent none: then its certificate counts, or {@link AnonymousAccess}
-     * @param target what the call is about, by name; asked only for an entry of the audit log
-     * @param work runs at once if the caller is known, else later on the thread of the peer. The call lasts until its future completes
-     * @return what came of it; fails with the bare cause. If that of a {@linkplain Operation#lasting lasting} call is cancelled, or the gate
-     *     ends it, the future of its work fails alike
+     * @param credentials null if the client sent none; then its certificate or {@link AnonymousAccess} applies
+     * @param target the object of the call; evaluated only for an audit entry
+     * @param work runs at once if the caller is known, otherwise later on the peer's thread
+     * @return the result, or the unwrapped failure. If a {@linkplain Operation#lasting lasting} call is cancelled or
+     *     ended, the future of its work fails in the same way
      */
     public <T> CompletableFuture<T> call(Operation operation, Peer peer, @Nullable Credentials credentials,
             Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
         return callIn(new Scope(namespace, true), operation, peer, credentials, target, work);
     }
 
-    /** Makes a call in a namespace that the client has chosen. Its target says which, as {@code namespace}. */
+    /** Runs a call in a namespace that the client chose. The target must name it as {@code namespace}. */
     public <T> CompletableFuture<T> callIn(Scope scope, Operation operation, Peer peer,
             @Nullable Credentials credentials,
             Supplier<Map<String, String>> target, Function<Caller, CompletableFuture<T>> work) {
         return new CallContext<>(this, parts, scope, operation, peer, target, work).begin(credentials);
     }
 
-    /** Returns what the API would say of a failure, for the protocol to put in its words. One that nobody foresaw is logged. */
+    /** Returns the problem of a failure, for the protocol to translate. Logs unexpected failures. */
     public ProblemReport problem(Throwable failure) {
         return parts.problems().find(failure).orElseGet(() -> {
             if (!(ProblemTable.unwrap(failure) instanceof CancellationException)) {
@@ -96,12 +96,10 @@ public final class CallPipeline {
         });
     }
 
-    /** Tells whether this member is stopping. */
     public boolean isStopping() {
         return parts.lasting().isStopping();
     }
 
-    /** Describes a call to the admission pipeline. */
     Call describe(Operation operation, Caller caller, Scope scope) {
         boolean reads = operation.trace() == Operation.Trace.READ;
         Kind kind = !reads ? Kind.WRITE : operation.isOpen() ? Kind.STATUS : Kind.READ;
@@ -111,7 +109,7 @@ public final class CallPipeline {
                         reads ? null : operation.action()));
     }
 
-    /** Returns the target of an entry of the audit log, with where the call came by. */
+    /** Adds protocol and namespace to the target of an audit entry. */
     Map<String, String> target(Map<String, String> named) {
         Map<String, String> target = new TreeMap<>(named);
         target.put("protocol", protocol.label());
@@ -119,7 +117,7 @@ public final class CallPipeline {
         return target;
     }
 
-    /** Runs a task where it may block, or throws that too many do. */
+    /** Runs a task on a thread that may block, or throws if too many are blocked. */
     void onOwnThread(Runnable task) {
         if (!threads.tryAcquire()) {
             throw new ProblemException(

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/** The gates of the protocols that are switched on. Thread-safe. */
+/** The call pipelines of the enabled protocols. Thread-safe. */
 public final class CallPipelines {
 
     /** Most calls that wait on a thread of their own: as many as the web server has. */
@@ -21,16 +21,12 @@ public final class CallPipelines {
     private final Parts parts;
     private final Map<Protocol, CallPipeline> gates = new EnumMap<>(Protocol.class);
 
-    /**
-     * What all gates of a member share.
-     *
-     * @param threads gives a thread to each task that may block
-     */
+    /** What the pipelines share; {@code threads} starts a thread for each task that may block. */
     public record Parts(CallerCache callers, ConcurrencyLimits concurrency, BodyBudget bodies, OpenStreams lasting,
             ProtocolAudit audit, AdmissionPipeline admission, ProblemTable problems, Executor threads,
             MeterRegistry meters) {}
 
-    /** Makes a gate for each protocol, whose clients work in the namespace beside it. */
+    /** @param namespaces the default namespace of each enabled protocol */
     public CallPipelines(Map<Protocol, NamespaceName> namespaces, Parts parts) {
         this.parts = parts;
         Semaphore threads = new Semaphore(MAX_THREADS);
@@ -38,12 +34,11 @@ public final class CallPipelines {
                 (protocol, namespace) -> gates.put(protocol, new CallPipeline(protocol, namespace, parts, threads)));
     }
 
-    /** Returns the gate of a protocol that is switched on. */
     public CallPipeline of(Protocol protocol) {
         return Objects.requireNonNull(gates.get(protocol), () -> protocol.label() + " is not switched on");
     }
 
-    /** Ends what was let in and would not be now. To be called every second. */
+    /** Clears cached callers and ends the streams of callers who lost their rights. Call it every second. */
     public void review() {
         parts.callers.forget();
         parts.lasting.endThoseWithoutRights();

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who calls, and remembers it while the store stays at its revision. So a revoked token is refused at once, reads cost one
- * look into a map, and writes share the cost with all others of their batch. What time alone ends, {@link #forget} does. Thread-safe.
+ * Identifies callers and caches them while the store stays at one revision, so a revoked token is rejected at once.
+ * Expiry by time is left to {@link #forget}. Thread-safe.
  */
 public final class CallerCache {
 
-    /** Most that are remembered, in some megabytes; others are looked up each time. */
+    /** Bounds the cache to a few megabytes; further callers are looked up each time. */
     private static final int MAX_KEPT = 10_000;
 
     private static final Pattern TOKEN = Pattern.compile("rst_[A-Za-z0-9_-]{43}");
@@ -38,7 +38,7 @@ public final class CallerCache {
         this.revisions = revisions;
     }
 
-    /** Returns the caller if that can be told without waiting. */
+    /** Returns the caller if it is known without blocking. */
     Optional<Caller> find(Peer peer, @Nullable Credentials credentials, NamespaceName namespace) {
         Shown shown = new Shown(
                 credentials == null ? peer.certificate().map(Credentials.Certificate::new).orElse(null) : credentials,
@@ -68,7 +68,7 @@ public final class CallerCache {
         kept.clear();
     }
 
-    /** Many clients have a place for a password only. */
+    /** Accepts a token as the password, because many clients have no setting for a token. */
     private static Credentials meant(Credentials credentials) {
         return credentials instanceof Credentials.Password(String _, String password)
                 && TOKEN.matcher(password).matches()

@@ -15,12 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Where each member serves the clients of a protocol. Members ask one another, since what is stored would come back with a backup in another
- * cluster. The last answer of a member that is away is kept, so that a check of all addresses notices it. Thread-safe.
+ * The URL at which each member serves a protocol. Members ask one another, because a stored URL would be restored into
+ * another cluster with a backup. The last URL of an unreachable member is kept, so that a client's check of all
+ * endpoints notices the outage. Thread-safe.
  */
 public final class ClientUrls {
 
-    /** A member that works answers within milliseconds, and some clients give up after a second. */
+    /** A healthy member responds within milliseconds, and some clients give up after a second. */
     private static final long PATIENCE_MILLIS = 500;
 
     private final String subject;
@@ -29,23 +30,19 @@ public final class ClientUrls {
     private final Map<String, String> urls = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<?>> questions = new ConcurrentHashMap<>();
 
-    /**
-     * Makes it.
-     *
-     * @param own the URL of this member, empty until it listens
-     */
+    /** @param own the URL of this member, empty until it listens */
     public ClientUrls(String protocol, Peers peers, Supplier<Optional<URI>> own) {
         this.subject = "client-url/" + protocol;
         this.peers = peers;
         this.own = own;
     }
 
-    /** Begins to answer the others. */
+    /** Starts responding to the other members. */
     public void open() {
         peers.answer(subject, _ -> own.get().map(URI::toString).orElse("").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Asks all others anew, without waiting, and forgets those that have left. */
+    /** Asks all other members again, without waiting, and forgets those that have left. */
     public void refresh() {
         Set<String> others = peers.others();
         urls.keySet().retainAll(others);
@@ -55,7 +52,7 @@ public final class ClientUrls {
         }
     }
 
-    /** Returns the URLs by member, without those that have never told one. Waits a moment for such as can be reached. */
+    /** Returns the known URLs by member. Waits briefly for reachable members. */
     public Map<String, String> of(List<ClusterMember> members) {
         CompletableFuture<?>[] answers = members.stream().filter(ClusterMember::reachable).map(ClusterMember::id)
                 .filter(member -> !member.equals(peers.self()) && !urls.containsKey(member)).map(this::ask)
@@ -67,7 +64,7 @@ public final class ClientUrls {
         return all;
     }
 
-    /** One question at a time is on its way to a member, however many clients ask. */
+    /** At most one request per member is in flight, however many clients ask. */
     private CompletableFuture<?> ask(String member) {
         return questions.compute(member, (_, last) -> last != null && !last.isDone()
                 ? last

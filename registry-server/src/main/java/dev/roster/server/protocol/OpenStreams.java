@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The streams and long polls of all protocols: how many there may be, and their end when rights end or the member stops. Thread-safe. */
+/**
+ * Limits the streams and long polls of all protocols, and ends them when rights end or the member stops. Thread-safe.
+ */
 public final class OpenStreams {
 
     private final int max;
@@ -22,7 +24,6 @@ public final class OpenStreams {
     private final Map<CallContext<?>, Caller> calls = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    /** Makes it, for at most so many at the same time. */
     public OpenStreams(int max, Reauthorization reauthorization, MeterRegistry meters) {
         this.max = max;
         this.reauthorization = reauthorization;
@@ -30,14 +31,13 @@ public final class OpenStreams {
                 .description("Open streams and long polls of foreign protocols").register(meters);
     }
 
-    /** Ends all and takes no more, so that their clients go to another member. */
+    /** Ends all streams and rejects new ones, so that clients move to another member. */
     public void stop() {
         stopping = true;
         ProblemException reason = stopped();
         calls.keySet().forEach(call -> call.end(reason));
     }
 
-    /** Takes them again. */
     public void resume() {
         stopping = false;
     }
@@ -46,7 +46,7 @@ public final class OpenStreams {
         return stopping;
     }
 
-    /** Whoever adds one removes it, also when this throws. */
+    /** The call must be removed again, also if this throws. */
     void add(CallContext<?> call, Caller caller) {
         // Added first: then either this sees the stop, or the stop sees the call.
         calls.put(call, caller);

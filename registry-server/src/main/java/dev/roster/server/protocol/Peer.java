@@ -4,19 +4,19 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The other end of a call, as its transport knows it. May be used by any thread. */
+/** The client of a call, as the transport sees it. Thread-safe. */
 public interface Peer {
 
     /** Returns its IP address. */
     String address();
 
-    /** Returns the certificate that it has shown by TLS, if any. */
+    /** Returns its TLS client certificate, if any. */
     Optional<X509Certificate> certificate();
 
-    /** Tells whether a web page may have made the call, in the browser of somebody who knows nothing of it. */
+    /** Returns whether a web page may have sent the call without the user's knowledge (cross-site request). */
     boolean mayBeWebPage();
 
-    /** Returns the one thread that serves its connection, and others. Nothing may block it. */
+    /** Returns the event loop of its connection, which must never block. */
     ScheduledExecutorService executor();
 
     /** Returns the size of the request that was read last. */
@@ -25,6 +25,6 @@ public interface Peer {
     /** Counts memory that is kept for it. When the member has no more, the connection that holds most is closed. */
     void hold(long bytes);
 
-    /** Gives back what was {@linkplain #hold held}. A connection that closes gives back everything by itself. */
+    /** Releases {@linkplain #hold held} memory. Closing the connection releases all of it. */
     void release(long bytes);
 }

@@ -9,15 +9,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * What the audit log tells of foreign protocols. Their clients write thousands of times a second, which would push everything else out
- * of the log; so ordinary writes can be summed up. Thread-safe.
+ * Summarizes the writes of foreign protocols in the audit log. Their clients write thousands of times a second, which
+ * would push everything else out of the log. Thread-safe.
  */
 public final class ProtocolAudit {
 
-    /** Most sums that are kept, in some megabytes; writes beyond them have an entry each. */
+    /** Bounds the summaries to a few megabytes; further writes get an entry each. */
     private static final int MAX_SUMS = 10_000;
 
-    /** Audited calls of one caller and action between two sums, beyond which they are ordinary: a script in a loop. */
+    /** Audited calls per caller, action and period; further ones, as from a script in a loop, are summarized. */
     static final int MAX_ALIKE = 60;
 
     private final AuditLog log;
@@ -32,13 +32,12 @@ public final class ProtocolAudit {
 
     private record Sum(Caller last, long untold) {}
 
-    /** Makes it. */
     public ProtocolAudit(AuditLog log, AuditDetail detail) {
         this.log = log;
         this.detail = detail;
     }
 
-    /** Writes how many writes there were since the last time, and forgets callers who had none. */
+    /** Writes the counts since the last run, and forgets idle callers. */
     public void sumUp() {
         entries.clear();
         for (Alike alike : sums.keySet()) {

@@ -15,12 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The keys of {@link Tickets}, in the memory of members alone. Each makes its own every day and tells the others, so that its tickets outlive
- * it; whoever has missed a key asks for it. When all members have stopped at once, clients sign in again. Thread-safe.
+ * The keys of {@link Tickets}, kept only in the memory of members. Each member creates a key every day and sends it to
+ * the others, so that its tickets outlive it; a member that missed a key asks for it. After all members were down at
+ * once, clients log in again. Thread-safe.
  */
 public final class TicketKeys implements Tickets.Keyring {
 
-    /** Most keys: two of each member, and one more for each start. Beyond it the oldest go. */
+    /** Each member has two keys, and one more for each start. Beyond this limit the oldest are dropped. */
     private static final int MAX_KEYS = 256;
 
     private static final String TELL = "ticket-key/tell";
@@ -34,14 +35,13 @@ public final class TicketKeys implements Tickets.Keyring {
     private final Map<Long, SigningKey> keys = new ConcurrentHashMap<>();
     private long ownId;
 
-    /** Makes it. */
     public TicketKeys(Peers peers, SecureRandom random, InstantSource clock) {
         this.peers = peers;
         this.random = random;
         this.clock = clock;
     }
 
-    /** Begins to answer the others. */
+    /** Starts responding to the other members. */
     public void open() {
         peers.answer(ASK, id -> known(ByteBuffer.wrap(id).getLong()).map(TicketKeys::encode).orElse(NOTHING));
         peers.answer(TELL, key -> {
@@ -70,7 +70,7 @@ public final class TicketKeys implements Tickets.Keyring {
         return known(id);
     }
 
-    /** Waits until one has the key, or all have answered or failed to. */
+    /** Waits until a member returns the key, or all have responded or failed. */
     private void askOthers(long id) {
         byte[] question = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
         CompletableFuture<Boolean> found = new CompletableFuture<>();

@@ -1,8 +1,6 @@
 /**
- * What the protocols of other systems share. Each has a package below this one, and takes every call through its
- * {@link dev.roster.server.protocol.CallPipeline}: who calls, their share, the audit log, metrics.
- *
- * <p>Must know no protocol's messages, no feature and no transport.
+ * What the foreign protocols share. Each has a subpackage and runs every call through its
+ * {@link dev.roster.server.protocol.CallPipeline}. This package knows no message, feature or transport.
  */
 @NullMarked
 package dev.roster.server.protocol;

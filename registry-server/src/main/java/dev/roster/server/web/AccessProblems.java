@@ -18,7 +18,7 @@ import dev.roster.server.security.AccessException.UndecidedException;
 import dev.roster.server.security.AccessException.UserNotFoundException;
 import org.springframework.stereotype.Component;
 
-/** What refusals of security look like to callers. */
+/** Maps failures of authentication and authorization to problems. */
 @Component
 final class AccessProblems implements ProblemMapping<AccessException> {
     @Override

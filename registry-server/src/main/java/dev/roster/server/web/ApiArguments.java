@@ -18,8 +18,8 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
- * Makes the arguments that handlers of every feature take: {@link Caller}, {@link ReadOptions}, {@link PageQuery}, and records that are
- * {@link FromQuery}.
+ * Resolves the common handler arguments: {@link Caller}, {@link ReadOptions}, {@link PageQuery} and {@link FromQuery}
+ * records.
  */
 final class ApiArguments implements HandlerMethodArgumentResolver {
     static final String MIN_REVISION_HEADER = "Roster-Min-Revision";
@@ -35,7 +35,7 @@ final class ApiArguments implements HandlerMethodArgumentResolver {
                 || type.isAnnotationPresent(FromQuery.class);
     }
 
-    /** Returns the query parameters that an argument is made of, by name, each with whether it may be given several times. */
+    /** Returns the query parameters of an argument type, each with whether it may be repeated. */
     static Map<String, Boolean> parametersOf(Class<?> type) {
         if (type == ReadOptions.class) {
             return Map.of(CONSISTENCY, false);

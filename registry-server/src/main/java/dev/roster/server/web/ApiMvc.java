@@ -10,7 +10,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Tells Spring MVC of what every handler below {@code /api} goes through. */
+/** Configures Spring MVC for the handlers below {@code /api}. */
 @Component
 final class ApiMvc implements WebMvcConfigurer, WebMvcRegistrations {
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.web.servlet.HandlerMapping;
 
-/** Tells the paths for programs, whose errors are problem documents, from those for people. */
+/** Distinguishes the paths for programs, whose errors are problem documents, from the console's pages. */
 public final class ApiPaths {
 
     /** All paths of the API and of Actuator, as patterns of Spring Security. */
@@ -13,12 +13,12 @@ public final class ApiPaths {
 
     private ApiPaths() {}
 
-    /** Tells whether a request is for the API, the description of which is in {@code openapi.yaml}. */
+    /** Returns whether a request is for the API, the description of which is in {@code openapi.yaml}. */
     static boolean isApi(HttpServletRequest request) {
         return isBelow(request.getRequestURI(), "/api");
     }
 
-    /** Tells whether errors at a path are answered by problem documents, whatever media type the request accepts. */
+    /** Returns whether errors at a path are answered by problem documents, whatever media type the request accepts. */
     public static boolean isForPrograms(String path) {
         return isBelow(path, "/api") || isBelow(path, "/actuator");
     }

@@ -21,26 +21,26 @@ import org.springframework.security.web.firewall.RequestRejectedHandler;
 import org.springframework.stereotype.Component;
 
 /**
- * The filters in front of the API and of Actuator: no session, no cookie; every request shows its credentials, and
- * {@link BrowserRules} sees to it that no foreign page rides on those that a browser keeps. What a role may do is decided later, by {@link RequiresRole}.
+ * The security filters of the API and Actuator. There are no sessions or cookies: every request carries its
+ * credentials, and {@link BrowserRules} rejects cross-site requests. The admission pipeline checks roles later.
  */
 @Component
 public final class ApiSecurity {
 
-    /** Paths that answer without credentials: what a probe asks, and the description of the API. */
+    /** Paths that need no credentials: health probes and the OpenAPI description. */
     private static final List<String> OPEN = List.of("/actuator/health", "/actuator/health/liveness",
             "/actuator/health/readiness", "/actuator/health/readers", "/actuator/health/writers", "/api/v1/openapi");
 
-    /** Hosts of Git repositories prove their calls in ways of their own, which the handler checks. */
+    /** Git hosts authenticate with a webhook secret, which the handler checks. */
     private static final String WEBHOOKS = "/api/v1/namespaces/*/git/webhook";
 
     private static final String CONTENT_POLICY = "default-src 'none'; frame-ancestors 'none'";
 
-    /** What the chain adds to every answer that comes through it, for those that do not. */
+    /** The response headers that the chain adds; shortcuts add them themselves. */
     static final Map<String, String> ANSWER_HEADERS = Map.of("Cache-Control", "no-store", "X-Content-Type-Options",
             "nosniff", "X-XSS-Protection", "0", "X-Frame-Options", "DENY", "Content-Security-Policy", CONTENT_POLICY);
 
-    /** The same for answers that go out by TLS. */
+    /** The same for responses over TLS. */
     static final Map<String, String> SECURE_ANSWER_HEADERS = withTransportSecurity();
 
     private final ProblemTable table;
@@ -61,7 +61,6 @@ public final class ApiSecurity {
         return request.getMethod().equals("GET") && OPEN.contains(request.getRequestURI());
     }
 
-    /** Builds the chain. */
     public SecurityFilterChain chain(HttpSecurity http, Authenticator authenticator) {
         SecurityContextRepository contexts = new RequestAttributeSecurityContextRepository();
         return http.securityMatcher(ApiPaths.PATTERNS).csrf(AbstractHttpConfigurer::disable)
@@ -91,7 +90,7 @@ public final class ApiSecurity {
                 .build();
     }
 
-    /** Answers requests whose path or headers Spring Security finds suspicious, before any chain. */
+    /** Responds to requests that Spring Security's firewall rejects. */
     public RequestRejectedHandler rejections() {
         return (request, response, e) -> {
             if (MalformedAddress.isOfPage(request.getRequestURI(), request.getHeader(HttpHeaders.ACCEPT))) {
@@ -102,7 +101,7 @@ public final class ApiSecurity {
         };
     }
 
-    /** Names under which a browser on this machine reaches the server; others are foreign pages in disguise. */
+    /** The host names of this machine. Without security, any other name may be DNS rebinding. */
     public static List<String> localNames() {
         return List.of("localhost", "127.0.0.1", "[::1]", "::1");
     }

@@ -5,7 +5,7 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import org.springframework.stereotype.Component;
 
-/** What it looks like to callers when an argument is not valid, whichever feature says so. */
+/** Maps the invalid arguments of every feature to problems. */
 @Component
 final class ArgumentProblems implements ProblemMapping<InvalidArgumentException> {
     @Override

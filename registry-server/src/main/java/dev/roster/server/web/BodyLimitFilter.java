@@ -26,8 +26,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Bounds the body of a request, and what all bodies take together: one that announces too much, or for which there is no memory
- * now, is answered before it is read; one that does not announce its length is cut off as soon as it is over.
+ * Limits the size of each request body and the memory of all. A body with a declared length is rejected before it is
+ * read; one without is cut off when it exceeds the limit.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 30)
@@ -42,13 +42,13 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     /** Largest form of the console: a document of 1 MiB, percent-encoded. */
     private static final int MAX_FORM_BYTES = 4 * 1024 * 1024;
 
-    /** Texts are kept as they came, as characters of two bytes while they are read, and as what they became. */
+    /** Memory per byte of text: the raw bytes, two-byte characters while parsing, and the parsed result. */
     static final int WEIGHT_OF_TEXT = 4;
 
     /** Bytes are gathered in pieces and then joined. */
     private static final int WEIGHT_OF_BYTES = 2;
 
-    /** Most of a refused body that is thrown away so that the sender, who may send it whole first, sees the answer. */
+    /** How much of a rejected body is discarded, so that a client that sends it all first still gets the response. */
     private static final int MAX_DISCARDED_BYTES = 2 * MAX_IMPORT_BYTES;
 
     private static final Pattern IMPORTS = Pattern.compile("/api/v1/namespaces/[^/]+/config-imports");
@@ -105,7 +105,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
         try (BodyBudget.Portion portion = budget.portion()) {
             MeteredBody body = new MeteredBody(request, portion, (int) limit, weight);
             if (is(request, "application/x-www-form-urlencoded")) {
-                // The container reads forms by itself, for whoever asks for a parameter first, before it is known who calls.
+                // The container reads a form at the first access to a parameter, before the caller is known.
                 body.take(request.getContentLengthLong() < 0 ? limit : request.getContentLengthLong());
             }
             chain.doFilter(body, response);
@@ -124,8 +124,8 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     }
 
     /**
-     * Reads what still comes of a body after the answer. A connection that is closed while its other end sends is reset, and many
-     * clients then never see the answer. Whoever waits to be told to go on sends nothing.
+     * Drains the body after the response. Closing while the client sends resets the connection, and many clients then
+     * lose the response. A client that sent {@code Expect} sends no body.
      */
     private static void discard(HttpServletRequest request) {
         if (request.getHeader("Expect") != null) {
@@ -139,13 +139,13 @@ final class BodyLimitFilter extends OncePerRequestFilter {
                 read = rest.read(buffer);
             }
         } catch (IOException | IllegalStateException e) {
-            // The sender has gone, was too slow, or the body was read in another way: there is nobody left to help.
+            // The client is gone or too slow, or the body was already read.
         }
     }
 
     /**
-     * A request whose body is read only as far as it is accepted and there is memory for it. The memory is taken when somebody begins to
-     * read, when it is known who calls: at once for a body that announces its length, step by step for another.
+     * A request whose body is read only within the size limit and the memory budget. Memory is taken at the first read,
+     * when the caller is known: all at once for a declared length, otherwise in steps.
      */
     static final class MeteredBody extends HttpServletRequestWrapper {
         private static final int STEP_BYTES = 256 * 1024;
@@ -155,12 +155,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
         private final int weight;
         private @Nullable ServletInputStream stream;
 
-        /**
-         * Makes it.
-         *
-         * @param limit most bytes that are read
-         * @param weight how many bytes of memory one of the body takes
-         */
+        /** @param weight bytes of memory per byte of the body */
         MeteredBody(HttpServletRequest request, BodyBudget.Portion portion, int limit, int weight) {
             super(request);
             this.portion = portion;
@@ -179,7 +174,6 @@ final class BodyLimitFilter extends OncePerRequestFilter {
             return stream;
         }
 
-        /** Takes memory for so many further bytes. */
         void take(long bytes) {
             String holder = CallerAuthentication.current().map(CallerQuota::holder).orElseGet(this::getRemoteAddr);
             portion.take(holder, bytes * weight, bytes <= BodyBudget.SMALL_BYTES);

@@ -18,12 +18,11 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Refuses what a browser sends for a page of another site, where the browser adds what lets the caller in: nothing at all when
- * security is switched off, or a password that was once typed into its own dialog. A token comes from whoever wrote the request.
- * Browsers say where a request comes from by {@code Sec-Fetch-Site} (Fetch Metadata), older ones by {@code Origin} (RFC 6454);
- * programs that are no browsers send neither.
+ * Rejects cross-site requests that would succeed with what a browser adds by itself: a saved password, a client
+ * certificate, or nothing when security is off. Tokens are exempt. Browsers report the source in
+ * {@code Sec-Fetch-Site}, older ones in {@code Origin} (RFC 6454); other clients send neither.
  *
- * <p>A body needs its media type, too: without one a page may send it anywhere, and nobody can say what it is.
+ * <p>Also rejects a body without a media type, which any page may send to any site.
  */
 final class BrowserRules extends OncePerRequestFilter {
     private static final String SITE = "Sec-Fetch-Site";
@@ -35,11 +34,7 @@ final class BrowserRules extends OncePerRequestFilter {
     private final ProblemWriter problems;
     private final Predicate<HttpServletRequest> open;
 
-    /**
-     * Makes the filter, which comes behind the one that finds out who calls.
-     *
-     * @param open tells requests that everybody may make
-     */
+    /** Must run after authentication; {@code open} matches the requests that need no credentials. */
     BrowserRules(ProblemWriter problems, Predicate<HttpServletRequest> open) {
         this.problems = problems;
         this.open = open;
@@ -84,7 +79,7 @@ final class BrowserRules extends OncePerRequestFilter {
         return origin != null && !isOrigin(origin, request.getServerName(), request.getServerPort());
     }
 
-    /** Tells whether an origin is that of a server; its scheme does not count, since a proxy may have added TLS. */
+    /** Returns whether an origin is that of a server; its scheme does not count, since a proxy may have added TLS. */
     static boolean isOrigin(String origin, String name, int port) {
         try {
             URI uri = URI.create(origin);
@@ -99,7 +94,7 @@ final class BrowserRules extends OncePerRequestFilter {
         return request.getContentLengthLong() > 0 || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
     }
 
-    /** Tells whether a request was surely not made by a browser, by two of its headers. */
+    /** Returns whether a request has neither header, and so cannot be a cross-site request. */
     static boolean isNoBrowsers(QuickRequest request) {
         @Nullable
         String site = request.header(SITE);

@@ -25,9 +25,8 @@ import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Finds out who calls, from the header {@code Authorization} (Bearer of RFC 6750, Basic of RFC 7617 in UTF-8). Wrong
- * credentials are refused at once, even where none are needed. Without the header the certificate of the connection counts, if it is that of
- * an application; a request without any goes on without a caller.
+ * Authenticates the caller by the {@code Authorization} header or, without one, by the client certificate. Wrong
+ * credentials are rejected even on open endpoints. A request without any continues without a caller.
  */
 final class CallerAuthenticationFilter extends OncePerRequestFilter {
     /** Where the Servlet API has the certificates of a connection. */

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A handler of changes that is called so often that filters and dispatch would cost more than it does. {@link Shortcuts} calls it
- * directly for usual requests; all others reach it through Spring MVC. It takes no more than the caller, path variables, optional
- * headers and a body of JSON: otherwise the server does not start.
+ * Marks a write handler so frequent that filters and dispatch would cost more than its work. {@link Shortcuts} calls it
+ * directly for plain requests; others reach it through Spring MVC. It may take only the caller, path variables,
+ * optional headers and a JSON body; otherwise the server does not start.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -25,14 +25,10 @@ final class DirectCalls {
         this.bodies = bodies;
     }
 
-    /**
-     * A request with its handler.
-     *
-     * @param variables those of the path, by name
-     */
+    /** A request with its handler and path variables. */
     record Call(QuickChange request, DirectHandler handler, Map<String, String> variables) {}
 
-    /** Returns the call that a request plainly is, null if it is none. */
+    /** Returns the call, or null unless the request is a plain one for a direct handler. */
     @Nullable
     Call find(QuickChange request) {
         String[] path = request.path().split("/", -1);

@@ -31,10 +31,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * One {@link Direct} handler: which requests are plainly for it, and how it is called with them. All of that is read from the
- * annotations that Spring MVC goes by. Immutable.
- */
+/** Matches requests to one {@link Direct} handler and invokes it, by its Spring MVC annotations. Immutable. */
 final class DirectHandler {
     private static final Set<String> JSON_TYPES = Set.of("application/json", "application/json;charset=utf-8",
             "application/json; charset=utf-8");
@@ -51,7 +48,6 @@ final class DirectHandler {
     private final List<Argument> arguments;
     private final @Nullable ObjectReader bodyReader;
 
-    /** What a parameter of the handler is given. */
     private sealed interface Argument {
         record OfCaller() implements Argument {}
 
@@ -62,11 +58,7 @@ final class DirectHandler {
         record OfHeader(String name) implements Argument {}
     }
 
-    /**
-     * Reads how a handler is called.
-     *
-     * @throws IllegalStateException if it takes or asks for more than a direct one may
-     */
+    /** @throws IllegalStateException if the handler needs more than {@link Direct} allows */
     DirectHandler(RequestMappingInfo mapping, HandlerMethod handler, JsonMapper json) {
         Set<RequestMethod> methods = mapping.getMethodsCondition().getMethods();
         if (methods.size() != 1 || methods.contains(RequestMethod.GET) || mapping.getPatternValues().size() != 1
@@ -124,11 +116,7 @@ final class DirectHandler {
         return bodyReader != null;
     }
 
-    /**
-     * Returns the variables of the path, null unless the request is for this handler and needs no decoding or weighing.
-     *
-     * @param path the segments of its path
-     */
+    /** Returns the path variables, or null unless the request matches without decoding or content negotiation. */
     @Nullable
     Map<String, String> match(QuickChange request, String[] path) {
         if (path.length != segments.size() || !request.method().equals(httpMethod)) {
@@ -146,7 +134,7 @@ final class DirectHandler {
         return hasUsualBody(request) && hasPlainHeaders(request) ? variables : null;
     }
 
-    /** Such a segment means what it says, and Spring Security has nothing against it. */
+    /** Such a segment needs no decoding and passes Spring Security's firewall. */
     private static boolean isPlainName(String segment) {
         for (int i = 0; i < segment.length(); i++) {
             char c = segment.charAt(i);
@@ -182,7 +170,7 @@ final class DirectHandler {
         return value.chars().allMatch(c -> c >= ' ' && c <= '~');
     }
 
-    /** Reads the body, and returns what the handler is to be called with; null if the body does not arrive or is not understood. */
+    /** Reads the body and returns the handler's arguments; null if the body does not arrive or cannot be parsed. */
     @Nullable
     Object @Nullable [] arguments(QuickChange request, Caller caller, Map<String, String> variables) {
         Object body = bodyReader == null ? null : read(bodyReader, request.readBody());
@@ -206,7 +194,7 @@ final class DirectHandler {
         try {
             return body == null ? null : reader.readValue(body);
         } catch (JacksonException e) {
-            // Spring MVC reads it again, and says what is wrong.
+            // Spring MVC parses it again and reports the error.
             return null;
         }
     }

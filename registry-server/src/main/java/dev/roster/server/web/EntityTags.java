@@ -9,35 +9,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a condition names: any entity, by {@code *}, or those with some entity tags (RFC 9110 sections 8.8.3, 13.1.1 and 13.1.2).
- *
- * @param isAny whether it was {@code *}
- * @param tags the tags, none if any will do
- */
+/** The value of a conditional header: {@code *} or entity tags (RFC 9110 sections 8.8.3, 13.1.1 and 13.1.2). */
 public record EntityTags(boolean isAny, List<Tag> tags) {
 
     /** One element of the list and the comma after it, if there is one. */
     private static final Pattern ELEMENT = Pattern
             .compile("\\G[ \\t,]*(W/)?\"([\\x21\\x23-\\x7e\\x80-\\x{ffff}]*)\"[ \\t]*(?:,[ \\t,]*|$)");
 
-    /**
-     * A tag.
-     *
-     * @param isWeak whether it only tells that entities mean the same
-     * @param opaque what is between the quotes
-     */
+    /** @param opaque the text between the quotes */
     public record Tag(boolean isWeak, String opaque) {}
 
     public EntityTags {
         tags = List.copyOf(tags);
     }
 
-    /**
-     * Reads the value of a header.
-     *
-     * @param header its name, for the problem if it has another form
-     */
+    /** @param header the name of the header, for the problem if the value is malformed */
     public static EntityTags parse(String header, String value) {
         if (value.strip().equals("*")) {
             return new EntityTags(true, List.of());
@@ -54,24 +40,16 @@ public record EntityTags(boolean isAny, List<Tag> tags) {
         return new EntityTags(false, tags);
     }
 
-    /** Returns how many tags there are. */
     public int count() {
         return tags.size();
     }
 
-    /**
-     * Returns what is between the quotes of the tags.
-     *
-     * @param weakly whether weak tags count, which they don't for those who want to change what they have seen
-     */
+    /** Returns the opaque part of each tag. Conditions of writes leave out weak tags. */
     public Stream<String> opaque(boolean weakly) {
         return tags.stream().filter(tag -> weakly || !tag.isWeak()).map(Tag::opaque);
     }
 
-    /**
-     * Tells whether a header {@code If-None-Match} of somebody who reads names a tag, by the weak comparison. Whatever is no tag names
-     * nothing, so that the answer is sent.
-     */
+    /** Returns whether {@code If-None-Match} names a tag, by weak comparison. A malformed value matches nothing. */
     public static boolean isNamed(@Nullable String header, String tag) {
         return header != null && Arrays.stream(header.split(",")).map(String::strip)
                 .anyMatch(one -> one.equals(tag) || one.equals("*") || strong(one).equals(strong(tag)));

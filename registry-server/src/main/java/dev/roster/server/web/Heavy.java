@@ -7,10 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A handler that may take long for the processors: whose work grows with what a caller sends or asks for. It runs on one of the few
- * threads of {@link dev.roster.server.cpu.FairCpuExecutor}, with all that is bound to the thread of a request. What it takes is read
- * before and what it returns is written after, by the thread of the request; so it must neither read the request's stream nor
- * write to the response, which a slow client could draw out.
+ * Marks a handler whose CPU time grows with the request. It runs on a thread of the
+ * {@link dev.roster.server.cpu.FairCpuExecutor}, with the request's thread-locals. It must not read the request stream
+ * or write to the response, because a slow client could then hold that thread.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -11,8 +11,8 @@ import org.slf4j.MDC;
 import org.springframework.stereotype.Component;
 
 /**
- * Does the work of a request on a thread for heavy work, for the same entry of the audit log and with the same id in the log. A
- * handler whose work is always heavy says {@link Heavy}; one whose work seldom is calls this. May be used by any thread.
+ * Runs CPU-heavy work on the {@link FairCpuExecutor}, with the request's audit context and MDC. For handlers that are
+ * only sometimes heavy; others use {@link Heavy}. Thread-safe.
  */
 @Component
 public final class HeavyCalls {
@@ -22,12 +22,7 @@ public final class HeavyCalls {
         this.work = work;
     }
 
-    /**
-     * Waits for the caller's turn and for the result.
-     *
-     * @param caller null if nobody is known
-     * @throws Exception what the call throws, or why it was not begun
-     */
+    /** Waits for the caller's turn and returns the result. Throws what the call throws, or why it was rejected. */
     public <T extends @Nullable Object> T call(@Nullable Caller caller, Callable<T> call) throws Exception {
         Map<String, String> log = MDC.getCopyOfContextMap();
         Callable<T> audited = AuditContext.carried(call);

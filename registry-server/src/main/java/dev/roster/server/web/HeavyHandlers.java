@@ -39,7 +39,7 @@ final class HeavyHandlers extends RequestMappingHandlerAdapter {
         }
     }
 
-    /** Returns what does the same on another thread with all that Spring has bound to this one. */
+    /** Carries Spring's thread-locals to the thread that runs the call. */
     private static <T extends @Nullable Object> Callable<T> inContext(Callable<T> call) {
         SecurityContext security = SecurityContextHolder.getContext();
         RequestAttributes request = RequestContextHolder.getRequestAttributes();

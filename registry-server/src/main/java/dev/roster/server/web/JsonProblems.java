@@ -53,14 +53,14 @@ final class JsonProblems {
                         column));
     }
 
-    /** Jackson tells some messages with names of its own constants in a second sentence. */
+    /** Some of Jackson's messages name its own constants in a second sentence. */
     private static String firstLine(@Nullable String message) {
         String text = message == null ? "not JSON" : message.lines().findFirst().orElse("not JSON");
         int features = text.indexOf("StreamReadFeature");
         return features < 0 ? text : "not JSON";
     }
 
-    /** A number that does not fit is told in parentheses, and nowhere else. */
+    /** Jackson reports an out-of-range number only in its message, in parentheses. */
     private static @Nullable String number(InputCoercionException e) {
         Matcher told = IN_PARENTHESES.matcher(String.valueOf(e.getOriginalMessage()));
         return told.find() ? told.group(1) : null;

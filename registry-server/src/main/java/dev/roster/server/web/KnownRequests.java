@@ -9,35 +9,26 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
 /**
- * What requests mean that were answered before, by their words: a {@link Shortcut} need not read them again. May be used by any
- * thread.
+ * Caches the parsed form of GET requests by host, path and query, for a {@link Shortcut}. Thread-safe.
  *
- * @param <M> what they mean
+ * @param <M> the parsed form
  */
 public final class KnownRequests<M> {
 
-    /** Most requests that are remembered: callers of a large cluster ask about a few thousand things, in a few ways. */
+    /** The clients of a large cluster ask for a few thousand objects, in a few ways each. */
     private static final int MAX_KNOWN = 20_000;
 
-    /** Longest words that are remembered. */
     private static final int MAX_CHARACTERS = 512;
 
-    /** As {@code If-Match}, a condition that the handler weighs. */
+    /** Like {@code If-Match}, a condition that only the handler evaluates. */
     private static final String MIN_REVISION = "Roster-Min-Revision";
 
     private final Cache<String, Known<M>> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN).build();
 
-    /**
-     * A request that was answered before.
-     *
-     * @param meaning what the handler found out about it
-     * @param pattern of the path, as the handler has it
-     * @param namespace the one that the path names, null if it names none
-     * @param linearizable whether the answer must show all that was acknowledged before
-     */
+    /** A request that a handler has served, with the handler's path pattern and the namespace in its path. */
     public record Known<M>(M meaning, String pattern, @Nullable String namespace, boolean linearizable) {}
 
-    /** Remembers what a request means that its handler has let through, unless it asks to wait for a change. */
+    /** Remembers a request that its handler accepted, unless it is a long poll. */
     public void remember(HttpServletRequest request, M meaning) {
         String words = QuickRequest.words(request.getHeader(HttpHeaders.HOST), request.getRequestURI(),
                 request.getQueryString());
@@ -52,7 +43,7 @@ public final class KnownRequests<M> {
         }
     }
 
-    /** Returns what a request means, null if that is not known or it asks for another answer than the usual one, in JSON. */
+    /** Returns the parsed request; null if it is unknown, has conditions, or does not plainly accept JSON. */
     public @Nullable Known<M> find(QuickRequest request) {
         Known<M> meant = known.getIfPresent(request.words());
         return meant != null && isUsual(request) ? meant : null;
@@ -63,7 +54,7 @@ public final class KnownRequests<M> {
                 && request.header(MIN_REVISION) == null && request.header(HttpHeaders.IF_MATCH) == null;
     }
 
-    /** The usual ways of saying so; others are weighed by the handler. */
+    /** Matches the common {@code Accept} values; Spring MVC negotiates the others. */
     static boolean takesJson(QuickRequest request) {
         String accept = request.header(HttpHeaders.ACCEPT);
         return accept == null || accept.equals(MediaType.ALL_VALUE) || accept.equals(MediaType.APPLICATION_JSON_VALUE)

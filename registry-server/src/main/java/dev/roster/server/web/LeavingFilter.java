@@ -13,14 +13,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Sends writers to another member shortly before this one closes its connections. A change that is refused can be repeated elsewhere.
- * One whose connection closes cannot, since its caller does not know whether it was made.
+ * Sends writers to another member shortly before this one closes its connections. A rejected write can be retried
+ * elsewhere; after a closed connection its outcome would be unknown.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 21)
 public final class LeavingFilter extends OncePerRequestFilter {
 
-    /** So much of a body is read first: a connection that closes with unread bytes may take the answer with it. */
+    /** Read before responding: closing a connection with unread bytes may lose the response. */
     private static final int READ_BYTES = 16 * 1024;
 
     private final ProblemWriter problems;
@@ -30,12 +30,10 @@ public final class LeavingFilter extends OncePerRequestFilter {
         this.problems = problems;
     }
 
-    /** Begins to refuse changes, or ceases to. */
     public void setLeaving(boolean leaving) {
         this.leaving = leaving;
     }
 
-    /** Tells whether changes are refused. */
     boolean isLeaving() {
         return leaving;
     }

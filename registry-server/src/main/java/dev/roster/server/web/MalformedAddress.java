@@ -3,13 +3,13 @@ package dev.roster.server.web;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 
-/** A malformed address is refused before it reaches the console, so a browser that meant a page is sent to the one that says so. */
+/** A malformed URL is rejected before it reaches the console, so browsers are redirected to an error page. */
 public final class MalformedAddress {
     public static final String PAGE = "/console/problem/address";
 
     private MalformedAddress() {}
 
-    /** Not if it is that page itself: then something else is wrong, and the browser would go round in circles. */
+    /** False for the error page itself, which would be a redirect loop. */
     public static boolean isOfPage(String path, @Nullable String accept) {
         return path.startsWith("/console") && !path.equals(PAGE) && accept != null
                 && accept.contains(MediaType.TEXT_HTML_VALUE);

@@ -6,15 +6,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Says that calls of a handler leave no entry in the audit log, though it is called to change something. It stands where
- * {@link Audited} would.
- */
+/** Marks a write handler whose calls get no audit entry, in place of {@link Audited}. */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface NotAudited {
 
-    /** Why nobody will look for it there. */
+    /** Why no entry is needed. */
     String because();
 }

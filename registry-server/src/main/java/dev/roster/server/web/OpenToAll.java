@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets a handler below {@code /api} be called by anybody. It stands where {@link RequiresRole} would, and its path must be
- * among those that {@link ApiSecurity} lets pass.
+ * Marks an API handler that needs no credentials, in place of {@link RequiresRole}. {@link ApiSecurity} must list its
+ * path as open.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
-/** Refuses query parameters that a handler does not know, in this one place. */
+/** Rejects query parameters that a handler does not declare. */
 final class ParameterInterceptor implements HandlerInterceptor {
     private final ConcurrentHashMap<Method, KnownParameters> known = new ConcurrentHashMap<>();
 
@@ -28,7 +28,7 @@ final class ParameterInterceptor implements HandlerInterceptor {
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (handler instanceof HandlerMethod method) {
             Map<String, String[]> given = given(request);
-            // Who sends a form instead of JSON is told so by those who read the body.
+            // A form sent in place of JSON is rejected later, when the body is read.
             if (request.getQueryString() != null || !takesBody(method)) {
                 known.computeIfAbsent(method.getMethod(), _ -> KnownParameters.of(method)).check(given);
             }
@@ -41,7 +41,7 @@ final class ParameterInterceptor implements HandlerInterceptor {
                 .anyMatch(parameter -> parameter.hasParameterAnnotation(RequestBody.class));
     }
 
-    /** Those of a form are parameters, too, and may be unreadable. */
+    /** Includes form parameters, which may be unreadable. */
     private static Map<String, String[]> given(HttpServletRequest request) {
         try {
             return request.getParameterMap();
@@ -50,10 +50,7 @@ final class ParameterInterceptor implements HandlerInterceptor {
         }
     }
 
-    /**
-     * The query parameters that a handler takes, as its signature has them. Others are refused: whoever has misspelt one does not get
-     * what they asked for.
-     */
+    /** The query parameters in a handler's signature. Ignoring a misspelled one would return the wrong data. */
     static final class KnownParameters {
         private static final DefaultParameterNameDiscoverer NAMES = new DefaultParameterNameDiscoverer();
 
@@ -80,11 +77,7 @@ final class ParameterInterceptor implements HandlerInterceptor {
             return Map.of(name, Collection.class.isAssignableFrom(parameter.getParameterType()));
         }
 
-        /**
-         * Refuses a request that has others, or one of them too often.
-         *
-         * @param given values by name
-         */
+        /** Rejects unknown parameters, and repeated ones that take a single value. */
         void check(Map<String, String[]> given) {
             given.forEach((name, values) -> {
                 Boolean several = repeated.get(name);
@@ -97,7 +90,7 @@ final class ParameterInterceptor implements HandlerInterceptor {
             });
         }
 
-        /** The value is not told: nobody knows what it is. */
+        /** The value is left out, because it may be a secret. */
         private ProblemReport unknown(String name) {
             String told = ProblemReport.cut(name);
             String nearest = NearestName.among(repeated.keySet(), name).map(known -> "; the nearest is " + known)

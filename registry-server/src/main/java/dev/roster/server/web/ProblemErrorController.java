@@ -19,8 +19,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Answers what the container gives up on: an error that a filter has sent, or an exception outside of any handler. Paths
- * for programs get a problem document; so does everybody else who does not want HTML.
+ * Handles the container's error dispatch: errors sent by filters, and exceptions outside handlers. Responds with a
+ * problem document, except to a console request that accepts HTML.
  */
 @Controller
 final class ProblemErrorController implements ErrorController {
@@ -37,7 +37,7 @@ final class ProblemErrorController implements ErrorController {
     @RequestMapping("${spring.web.error.path:/error}")
     @Nullable
     ModelAndView error(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        // Nobody has failed when somebody just asks for this path.
+        // A direct request for this path is not a server error.
         HttpStatusCode status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) == null
                 ? HttpStatus.NOT_FOUND
                 : HttpStatusCode.valueOf(response.getStatus());

@@ -17,9 +17,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Answers every exception of a request to the API with a problem document: those of features by the {@link ProblemTable},
- * those of Spring, and, at last, anything else as an internal error that tells nothing of the inside. Pages for people
- * are left to others.
+ * Turns every exception of an API request into a problem document: by the {@link ProblemTable}, by Spring's known
+ * exceptions, or as an internal error without details. Console pages handle their own.
  */
 @Component
 final class ProblemResolver implements HandlerExceptionResolver, Ordered {
@@ -50,7 +49,6 @@ final class ProblemResolver implements HandlerExceptionResolver, Ordered {
         return new ModelAndView();
     }
 
-    /** Finds what to answer an exception with. */
     ProblemReport report(Throwable exception) {
         return table.find(exception).or(() -> WebProblems.find(ProblemTable.unwrap(exception)))
                 .orElseGet(WebProblems::internalError);

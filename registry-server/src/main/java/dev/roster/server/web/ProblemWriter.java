@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.util.DisconnectedClientHelper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers a request with a problem document, whatever media type it accepts. May be used by any thread. */
+/** Writes problem documents, whatever media type the request accepts. Thread-safe. */
 @Component
 public final class ProblemWriter {
 
@@ -36,20 +36,16 @@ public final class ProblemWriter {
         this.json = json;
     }
 
-    /** Returns the code of the problem by which a request was answered, null if there was none. */
+    /** Returns the problem code of a request's response, null if it had none. */
     static @Nullable String codeOf(HttpServletRequest request) {
         return (String) request.getAttribute(CODE_ATTRIBUTE);
     }
 
-    /** Answers a request, unless the answer has begun already. */
     void write(HttpServletRequest request, HttpServletResponse response, ProblemReport report) throws IOException {
         write(request, response, report, null);
     }
 
-    /**
-     * Answers a request, unless the answer has begun already or the caller has hung up, and logs the cause if the kind of
-     * problem asks for it.
-     */
+    /** Logs the problem and writes it, unless the response is committed or the client has disconnected. */
     void write(HttpServletRequest request, HttpServletResponse response, ProblemReport report,
             @Nullable Throwable cause) throws IOException {
         ProblemKind kind = report.kind();
@@ -76,7 +72,7 @@ public final class ProblemWriter {
         response.flushBuffer();
     }
 
-    /** Returns the answer to a request that came the short way, and logs the cause likewise. */
+    /** Logs the problem of a shortcut and returns its response. */
     QuickAnswer answer(ProblemReport report, Throwable cause, Shortcuts.Arrival request, String pattern,
             String requestId) {
         log(report.kind(), cause, request.method(), request.path());
@@ -116,7 +112,7 @@ public final class ProblemWriter {
                 report.currentRevision(), report.oldestRevision()));
     }
 
-    /** Says of the failures that a caller may want to repeat whether the change may have been made. */
+    /** For retryable failures, reports whether the change may have been applied. */
     private static @Nullable String outcome(ProblemKind kind) {
         return switch (kind) {
             case OVERLOADED, DISK_FULL, STATE_FULL, NO_LEADER, PROVIDER_AWAY, REVISION_AHEAD,

@@ -14,10 +14,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/**
- * Refuses a query that is not percent-encoded UTF-8, for programs; the console answers people by itself. Beyond this point whoever looks
- * for any parameter would fail.
- */
+/** Rejects an API query that is not percent-encoded UTF-8, before any access to a parameter fails on it. */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 20)
 final class QueryFilter extends OncePerRequestFilter {

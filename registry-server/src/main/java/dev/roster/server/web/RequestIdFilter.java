@@ -17,8 +17,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Gives every request an id: the caller's header {@code Request-Id} when it is 1 to 64 of {@code [A-Za-z0-9._-]},
- * otherwise 64 random bits. The id is in the answer, in problem documents, in the audit log and, as {@code requestId}, in
- * every log line written for the request.
+ * otherwise 64 random bits. The id is in the response, in problem documents, in the audit log and, as
+ * {@code requestId}, in every log line written for the request.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)

@@ -7,10 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * The least role that may call a handler. Every handler below {@code /api} carries it: one without is refused at start,
- * so that nothing is open by oversight.
- */
+/** The minimum role for a handler. The server does not start if an API handler lacks this and {@link OpenToAll}. */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -19,9 +16,6 @@ public @interface RequiresRole {
     /** The least role: in the namespace that the path names, or everywhere if it names none. */
     Role value();
 
-    /**
-     * Whether somebody is let in who has the role anywhere, though the path names no namespace. Such a handler looks at each thing that it
-     * shows or changes for itself.
-     */
+    /** Whether the role in any namespace suffices on a path without one. The handler then checks each object. */
     boolean anywhere() default false;
 }

@@ -6,12 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says what the bytes of JSON are that a handler answers with, which it has encoded by itself. */
+/** Declares the record that a handler returns as JSON that it has encoded itself. */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RespondsWith {
 
-    /** The record. */
     Class<?> value();
 }

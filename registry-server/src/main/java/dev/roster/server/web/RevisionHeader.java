@@ -13,16 +13,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * The header {@code Roster-Revision} of every answer of the API. By default it carries the revision that this member had when the
- * request came in: a bound from below of what the answer shows. A handler that knows better (the revision of the view it
- * read, or of the change it made) sets it, and must do so after a change, so that the caller can ask for at least that
- * revision elsewhere.
+ * Sets {@code Roster-Revision} on every API response. The default is this member's revision when the request arrived, a
+ * lower bound. A handler may set the exact one, and must after a write, so that the client can require that revision at
+ * another member.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 20)
 public final class RevisionHeader extends OncePerRequestFilter {
 
-    /** Name of the header. */
     public static final String NAME = "Roster-Revision";
 
     private final RevisionSource revisions;
@@ -31,7 +29,7 @@ public final class RevisionHeader extends OncePerRequestFilter {
         this.revisions = revisions;
     }
 
-    /** Sets the revision of an answer in place of the default. */
+    /** Sets the revision of a response in place of the default. */
     public static void set(HttpServletResponse response, long revision) {
         response.setHeader(NAME, Long.toString(revision));
     }

@@ -16,9 +16,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
- * Finds the handler of a request without weighing the conditions of handlers whose path has other segments. Spring weighs those of
- * every handler whose path has variables, of which there are two hundred, for every request: method, headers and media types
- * first, and the path last. What is found is the same.
+ * Skips handlers whose path segments cannot match. For every request, Spring would evaluate method, headers and media
+ * types of all two hundred handlers with path variables before their path. The result is the same.
  */
 final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
     private final ConcurrentHashMap<RequestMappingInfo, PathShape> shapes = new ConcurrentHashMap<>();
@@ -52,15 +51,15 @@ final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
         return patterns.size() == 1 ? PathShape.of(patterns.iterator().next()) : PathShape.ANY;
     }
 
-    /** What can be told of a path pattern at a glance: how many elements a path must have, and which of them are fixed. */
+    /** A quick filter for a path pattern: its number of elements, and which are fixed. */
     static final class PathShape {
 
-        /** The shape of patterns of which nothing can be told. */
+        /** Matches every path. */
         static final PathShape ANY = new PathShape(null);
 
         private static final String SEPARATOR = "/";
 
-        /** Separators and segments in turn, as a path has them; null for what may be anything. Null if nothing can be told. */
+        /** Separators and segments in turn, null for a variable. The list is null if any path may match. */
         private final @Nullable List<@Nullable String> elements;
 
         private PathShape(@Nullable List<@Nullable String> elements) {
@@ -86,7 +85,7 @@ final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
             return segment.chars().allMatch(c -> Character.isLetterOrDigit(c) || c == '-' || c == '_' || c == '.');
         }
 
-        /** Tells whether a path may match the pattern; if not, it does not. */
+        /** False means that the path certainly does not match. */
         boolean mayMatch(PathContainer path) {
             if (elements == null) {
                 return true;

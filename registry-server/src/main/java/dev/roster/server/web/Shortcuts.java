@@ -63,13 +63,7 @@ public final class Shortcuts {
         this.writer = writer;
     }
 
-    /**
-     * Where a request comes from, and what it is.
-     *
-     * @param address IP address of the sender
-     * @param secure whether it came by TLS
-     * @param path as it was sent
-     */
+    /** The client's IP address, whether it uses TLS, and the method and raw path of its request. */
     public record Arrival(String address, boolean secure, String method, String path) {}
 
     /** Returns the response to a read, or null to leave the request to the servlets. */

@@ -19,7 +19,7 @@ import dev.roster.server.store.StoreException.StoreUnavailableException;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/** What failures of the store look like to callers, when a feature lets them pass. */
+/** Maps the store failures that features pass on to problems. */
 @Component
 final class StoreProblems implements ProblemMapping<StoreException> {
 

@@ -22,9 +22,9 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
 /**
- * How the API reads and writes JSON. What is not understood is refused rather than passed over or guessed at: unknown and
- * duplicate fields, null within a list or a map, a string where a number belongs and the reverse, text after the document, deep nesting. Enums are in
- * lower case, absent values are left out, and fields come in the order of the record.
+ * The API's JSON rules. Rejects unknown and duplicate fields, null in a list or map, strings for numbers and the
+ * reverse, trailing text and deep nesting. Writes enums in lower case and fields in record order, and omits absent
+ * values.
  */
 public final class StrictJson {
 
@@ -34,7 +34,7 @@ public final class StrictJson {
     /** Longest name of a field, in characters; the longest that we know are keys of metadata. */
     private static final int MAX_NAME_CHARACTERS = 1024;
 
-    /** Most names, values and brackets of a body: what they become may take twenty times their room. */
+    /** Bounds memory: a parsed token may take twenty times its size. */
     private static final long MAX_TOKENS = 200_000;
 
     private StrictJson() {}
@@ -63,7 +63,7 @@ public final class StrictJson {
                 .addModule(new SimpleModule().addDeserializer(Duration.class, new IsoDuration()));
     }
 
-    /** Durations are ISO 8601 only: in a number nobody can see the unit. */
+    /** Durations are ISO 8601 only, because a number does not show its unit. */
     private static final class IsoDuration extends StdScalarDeserializer<Duration> {
         IsoDuration() {
             super(Duration.class);

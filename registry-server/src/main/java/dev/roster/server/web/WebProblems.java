@@ -27,10 +27,10 @@ import org.springframework.web.context.request.async.AsyncRequestTimeoutExceptio
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
-/** Problems that Spring finds before a handler runs, or while it converts arguments and answers. */
+/** Problems that Spring finds before a handler runs, or while it converts arguments and responses. */
 public final class WebProblems {
 
-    /** An asynchronous answer that was not ready in time may be so a moment later. */
+    /** An asynchronous response that was not ready in time may be so a moment later. */
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private WebProblems() {}
@@ -54,7 +54,7 @@ public final class WebProblems {
                 ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The answer was not ready in time").withRetryAfter(SOON);
             case BodyTooLargeException e -> bodyTooLarge(e.limitBytes());
             case ErrorResponse e -> ofStatus(e.getStatusCode());
-            // Looked at when it is asked for: a name of a parameter or a header with control characters.
+            // The firewall checks lazily for control characters in names of parameters and headers.
             case RequestRejectedException e -> ProblemReport.of(ProblemKind.MALFORMED_REQUEST,
                     "A header or a query parameter has characters that are not accepted");
             default -> null;
@@ -80,7 +80,9 @@ public final class WebProblems {
                 "The request could not be carried out; the log of the server has more under the request id");
     }
 
-    /** Returns the problem for an error status (400 to 599) that the web server chose. The report's status may differ. */
+    /**
+     * Returns the problem for an error status (400 to 599) that the web server chose. The report's status may differ.
+     */
     public static ProblemReport ofStatus(int status) {
         return ofStatus(HttpStatusCode.valueOf(status));
     }

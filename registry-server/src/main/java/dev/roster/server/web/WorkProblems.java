@@ -7,7 +7,7 @@ import dev.roster.server.problem.ProblemReport;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/** What it looks like to callers when heavy work is refused. */
+/** Maps rejections of CPU-heavy work to problems. */
 @Component
 final class WorkProblems implements ProblemMapping<WorkRefusedException> {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
