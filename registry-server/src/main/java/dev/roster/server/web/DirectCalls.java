@@ -26,16 +26,16 @@ final class DirectCalls {
     }
 
     /** A request with its handler and path variables. */
-    record Call(QuickChange request, DirectHandler handler, Map<String, String> variables) {}
+    record Route(QuickChange request, DirectHandler handler, Map<String, String> variables) {}
 
-    /** Returns the call, or null unless the request is a plain one for a direct handler. */
+    /** Returns the route, or null unless the request is a plain one for a direct handler. */
     @Nullable
-    Call find(QuickChange request) {
+    Route find(QuickChange request) {
         String[] path = request.path().split("/", -1);
         for (DirectHandler handler : handlers) {
             Map<String, String> variables = handler.match(request, path);
             if (variables != null) {
-                return new Call(request, handler, variables);
+                return new Route(request, handler, variables);
             }
         }
         return null;
@@ -43,15 +43,15 @@ final class DirectCalls {
 
     /** Calls the handler of an admitted request. Returns null, without calling it, if the body cannot be parsed. */
     @Nullable
-    QuickAnswer invoke(Call call, Caller caller) throws Exception {
-        DirectHandler handler = call.handler();
+    QuickAnswer invoke(Route route, Caller caller) throws Exception {
+        DirectHandler handler = route.handler();
         try (BodyBudget.Portion portion = bodies.portion()) {
             if (handler.takesBody()) {
-                portion.take(CallerQuota.holder(caller), call.request().length() * BodyLimitFilter.WEIGHT_OF_TEXT,
+                portion.take(CallerQuota.holder(caller), route.request().length() * BodyLimitFilter.WEIGHT_OF_TEXT,
                         true);
             }
             @Nullable
-            Object[] arguments = handler.arguments(call.request(), caller, call.variables());
+            Object[] arguments = handler.arguments(route.request(), caller, route.variables());
             return arguments == null ? null : handler.call(arguments);
         }
     }

@@ -100,7 +100,7 @@ public final class Shortcuts {
     public @Nullable QuickAnswer change(QuickChange request, Arrival arrival) {
         boolean isUsual = !departure.isLeaving() && BrowserRules.isNoBrowsers(request)
                 && KnownRequests.takesJson(request);
-        DirectCalls.Call direct = isUsual ? calls.find(request) : null;
+        DirectCalls.Route direct = isUsual ? calls.find(request) : null;
         Caller caller = direct == null ? null : caller(request, arrival.address());
         if (direct == null || caller == null) {
             return null;

@@ -61,8 +61,8 @@ class DirectHandlerTest extends ServerTest {
             for (RequestMethod method : mapping.getMethodsCondition().getMethods()) {
                 for (String pattern : mapping.getPatternValues()) {
                     String path = pattern.replaceAll("\\{[^}]*}", "x");
-                    DirectCalls.Call without = calls.find(new Change(method.name(), path, 0));
-                    DirectCalls.Call call = without == null ? calls.find(new Change(method.name(), path, 2)) : without;
+                    DirectCalls.Route without = calls.find(new Change(method.name(), path, 0));
+                    DirectCalls.Route call = without == null ? calls.find(new Change(method.name(), path, 2)) : without;
 
                     assertThat(call == null ? null : call.handler().method()).as(method + " " + path)
                             .isEqualTo(handler.hasMethodAnnotation(Direct.class) ? handler.getMethod() : null);
