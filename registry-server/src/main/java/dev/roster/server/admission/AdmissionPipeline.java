@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * use it. Thread-safe.
  */
 public final class AdmissionPipeline {
-    private static final Runnable NOTHING_TAKEN = () -> {};
-
     private final CatchUp catchUp;
     private final ConcurrencyLimits limits;
     private final AuditLog audit;
@@ -57,7 +55,7 @@ public final class AdmissionPipeline {
         Caller caller = call.caller();
         Call.Quota quota = call.policy().quota();
         return new Admission(call, namespace,
-                caller == null || quota == Call.Quota.NONE ? NOTHING_TAKEN : limits.take(quota, caller, namespace));
+                caller == null || quota == Call.Quota.NONE ? () -> {} : limits.take(quota, caller, namespace));
     }
 
     /** An invalid name is rejected later, by the role check, so that the attempt is audited. */

@@ -17,7 +17,7 @@ public record Call(String protocol, String operation, @Nullable Caller caller, @
 
     public static final String API = "api";
 
-    /** @param action the action of the audit entry; empty to write without an entry, null if writes are denied */
+    /** The rules of a call. The audit action is empty for writes without an entry, and null if writes are denied. */
     public record Policy(Kind kind, Quota quota, Role role, RoleCheck roleCheck, @Nullable String action) {}
 
     /** Only a {@code READ} is rejected until the member has caught up. Probes and diagnostics are {@code STATUS}. */

@@ -13,7 +13,7 @@ public final class ProblemException extends RuntimeException {
         this.report = report;
     }
 
-    /** @param value the rejected value; null if it was absent or is secret */
+    /** Reports one invalid field. The value is null if it was absent or is secret. */
     public static ProblemException invalidArgument(String field, @Nullable Object value, String expected) {
         return new ProblemException(ProblemReport.invalidArgument(field, value, expected));
     }

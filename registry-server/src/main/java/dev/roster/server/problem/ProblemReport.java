@@ -32,13 +32,13 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
         headers = Map.copyOf(headers);
     }
 
-    /** @param detail null to use the title of the kind */
+    /** Creates a report. Without a detail, it uses the title of the kind. */
     public static ProblemReport of(ProblemKind kind, @Nullable String detail) {
         return new ProblemReport(kind, detail == null ? kind.title() : detail, List.of(), null, null, null, null,
                 Map.of());
     }
 
-    /** @param value the rejected value; null if it was absent or is secret */
+    /** Reports one invalid field. The value is null if it was absent or is secret. */
     public static ProblemReport invalidArgument(String field, @Nullable Object value, String expected) {
         return of(ProblemKind.INVALID_ARGUMENT, field + ": expected " + expected).withViolation(field, value, expected);
     }

@@ -16,14 +16,14 @@ public record EntityTags(boolean isAny, List<Tag> tags) {
     private static final Pattern ELEMENT = Pattern
             .compile("\\G[ \\t,]*(W/)?\"([\\x21\\x23-\\x7e\\x80-\\x{ffff}]*)\"[ \\t]*(?:,[ \\t,]*|$)");
 
-    /** @param opaque the text between the quotes */
+    /** An entity tag; {@code opaque} is the text between the quotes. */
     public record Tag(boolean isWeak, String opaque) {}
 
     public EntityTags {
         tags = List.copyOf(tags);
     }
 
-    /** @param header the name of the header, for the problem if the value is malformed */
+    /** Parses a value. The name of the header appears in the problem if the value is malformed. */
     public static EntityTags parse(String header, String value) {
         if (value.strip().equals("*")) {
             return new EntityTags(true, List.of());
