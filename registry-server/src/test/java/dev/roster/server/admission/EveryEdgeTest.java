@@ -113,12 +113,15 @@ class EveryEdgeTest {
     void reachesAForeignProtocol() throws Exception {
         int port = server.getBean(Ports.class).url(Protocol.CONSUL).orElseThrow().getPort();
         URI key = URI.create("http://127.0.0.1:" + port + "/v1/kv/colour");
+        HttpRequest.Builder create = HttpRequest.newBuilder(URI.create(key + "?cas=0"))
+                .PUT(BodyPublishers.ofString("blue"));
 
-        assertChecked(HttpRequest.newBuilder(key).PUT(BodyPublishers.ofString("blue")), Edge.PROTOCOL, 200);
+        assertThat(assertChecked(create, Edge.PROTOCOL, 200)).as("created only by the second call").startsWith("true");
         assertChecked(HttpRequest.newBuilder(key), Edge.PROTOCOL, 200);
     }
 
-    private static void assertChecked(HttpRequest.Builder request, Edge edge, int status) throws Exception {
+    /** Sends a request that is rejected, then again; returns the body of the second response. */
+    private static String assertChecked(HttpRequest.Builder request, Edge edge, int status) throws Exception {
         CHECK.seen.clear();
         CHECK.closed = true;
         try {
@@ -129,8 +132,10 @@ class EveryEdgeTest {
         } finally {
             CHECK.closed = false;
         }
-        assertThat(send(request).statusCode()).isEqualTo(status);
+        HttpResponse<String> admitted = send(request);
+        assertThat(admitted.statusCode()).isEqualTo(status);
         assertThat(CHECK.seen).as("edges of the rejected and of the admitted call").containsExactly(edge, edge);
+        return admitted.body();
     }
 
     private static HttpRequest.Builder register(String service) {
