@@ -366,7 +366,7 @@ class ArchitectureTest {
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("api.wire")))
                 .because("each feature's requests and responses change with it; only how records are made is shared"));
         check(slices().matching(ROOT + ".protocol.(*)..").should().notDependOnEachOther()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("protocol.port")))
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAnyPackage(in("protocol.port"), in("protocol.plugin")))
                 .because("each facade stands alone and can be switched off"));
         check(noClasses().that().resideInAPackage(in("api..")).should().dependOnClassesThat()
                 .resideInAPackage(in("protocol..")).because("the native API owes nothing to rivals"));
@@ -389,6 +389,15 @@ class ArchitectureTest {
                                 "io.micrometer.core..",
                                 "io.grpc..", "io.netty..", "javax.net.ssl.."))
                 .because("a port carries bytes, whatever they mean"));
+    }
+
+    @Test
+    void protocolsUseSpringOnlyToPlugIn() {
+        check(noClasses().that().resideInAPackage(in("protocol..")).and().resideOutsideOfPackage(in("protocol.plugin"))
+                .and().haveNameNotMatching(".*(Configuration|Properties)").should().dependOnClassesThat()
+                .resideInAnyPackage("org.springframework.context..", "org.springframework.beans..",
+                        "org.springframework.boot.context..")
+                .because("handlers are plain objects, and the server scans only the classes named *Configuration"));
     }
 
     @Test

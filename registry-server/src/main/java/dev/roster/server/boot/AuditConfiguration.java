@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.audit.sink.AuditFile;
 import dev.roster.server.audit.sink.SyslogSender;
@@ -10,7 +11,6 @@ import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.security.audit.AuditTrail;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;

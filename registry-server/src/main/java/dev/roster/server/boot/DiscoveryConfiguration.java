@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.settings.DiscoveryProperties;
-import dev.roster.server.settings.StartRefusedException;
 import javax.net.ssl.SSLContext;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.NoSuchSslBundleException;

@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.boot.JobConfiguration.JobList;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
@@ -19,7 +20,6 @@ import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.FederationProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;

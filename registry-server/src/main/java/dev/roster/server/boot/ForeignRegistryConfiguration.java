@@ -4,6 +4,7 @@ import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.store.Store;

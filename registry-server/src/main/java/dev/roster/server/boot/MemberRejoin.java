@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.FatalHandler;
 import dev.roster.server.store.raft.OutsiderException;
 import java.io.IOException;

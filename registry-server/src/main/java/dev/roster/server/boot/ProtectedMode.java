@@ -1,9 +1,9 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.security.Role;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

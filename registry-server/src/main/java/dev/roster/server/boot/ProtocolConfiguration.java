@@ -14,6 +14,7 @@ import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.ProtocolAudit;
 import dev.roster.server.protocol.TicketKeys;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Connections;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;

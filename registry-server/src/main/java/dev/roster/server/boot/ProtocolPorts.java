@@ -1,12 +1,12 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import java.io.IOException;
 import java.net.InetAddress;

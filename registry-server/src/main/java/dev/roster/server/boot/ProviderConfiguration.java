@@ -1,6 +1,8 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.Secret;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.identity.CertificateProvider;
 import dev.roster.server.identity.DirectorySettings;
 import dev.roster.server.identity.DirectorySettings.Reader;
@@ -17,8 +19,6 @@ import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
-import dev.roster.server.settings.Secret;
-import dev.roster.server.settings.StartRefusedException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;

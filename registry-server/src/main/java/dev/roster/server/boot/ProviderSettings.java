@@ -2,12 +2,12 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.identity.Issuer;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
-import dev.roster.server.settings.StartRefusedException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.backup.schedule.Archive;
@@ -17,7 +18,6 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.BackupPlace;
 import dev.roster.server.settings.BackupProperties;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.state.Replicator;
 import dev.roster.server.store.state.ScratchStore;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.argument.StartRefusedException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

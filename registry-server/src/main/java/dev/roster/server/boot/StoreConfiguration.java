@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cli.ForceNewClusterCommand;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -14,7 +15,6 @@ import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.codec.BatchMachine;

@@ -1,10 +1,10 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.job.Job;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.settings.TracingProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.tracing.Commits;

@@ -1,9 +1,9 @@
 package dev.roster.server.cli;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.AtomixReplicator;
 import dev.roster.server.store.raft.LoneMember;

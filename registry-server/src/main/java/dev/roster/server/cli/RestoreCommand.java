@@ -1,9 +1,9 @@
 package dev.roster.server.cli;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.trust.MasterKeys;
 import java.io.IOException;
 import java.nio.file.Files;

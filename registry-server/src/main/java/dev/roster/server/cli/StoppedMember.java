@@ -1,10 +1,10 @@
 package dev.roster.server.cli;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.LoneMember;
 import dev.roster.server.store.raft.MemberStartException;

@@ -1,9 +1,9 @@
 package dev.roster.server.doctor;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.doctor.ServerSettings.Listener;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
 import dev.roster.server.trust.MasterKeys;

@@ -1,7 +1,7 @@
 package dev.roster.server.doctor;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

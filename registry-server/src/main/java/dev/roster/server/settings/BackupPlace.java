@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.server.argument.Secret;
 import dev.roster.server.backup.s3.Bucket;
 import dev.roster.server.backup.s3.S3Credentials;
 import dev.roster.server.backup.s3.S3Storage;

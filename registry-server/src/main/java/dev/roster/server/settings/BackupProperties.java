@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.server.argument.Secret;
 import dev.roster.server.backup.schedule.BackupPlan;
 import dev.roster.server.backup.schedule.Retention;
 import java.nio.file.Path;

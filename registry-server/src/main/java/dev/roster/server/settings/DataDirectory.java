@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.server.argument.StartRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.server.argument.Secret;
 import dev.roster.server.identity.GroupRule;
 import java.time.Duration;
 import java.util.List;

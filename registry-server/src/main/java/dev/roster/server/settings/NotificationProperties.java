@@ -2,6 +2,8 @@ package dev.roster.server.settings;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.Secret;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.notification.EventType;
 import dev.roster.server.notification.Receiver;
 import dev.roster.server.notification.SigningSecret;

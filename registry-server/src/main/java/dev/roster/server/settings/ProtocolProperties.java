@@ -1,15 +1,23 @@
 package dev.roster.server.settings;
 
 import dev.roster.server.argument.AddressRange;
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.protocol.AnonymousAccess;
 import dev.roster.server.protocol.AuditDetail;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.apollo.ApolloProperties;
+import dev.roster.server.protocol.config.ConfigProperties;
+import dev.roster.server.protocol.consul.ConsulProperties;
+import dev.roster.server.protocol.dns.DnsProperties;
+import dev.roster.server.protocol.etcd.EtcdProperties;
+import dev.roster.server.protocol.eureka.EurekaProperties;
+import dev.roster.server.protocol.nacos.NacosProperties;
+import dev.roster.server.protocol.plugin.PortProperties;
+import dev.roster.server.protocol.zookeeper.ZooKeeperProperties;
 import dev.roster.server.security.Role;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import java.net.URI;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +26,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
@@ -57,7 +64,7 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") AuditDetail audit,
         @DefaultValue("10000") @Min(2) int maxConnections, @Nullable DataSize maxMemory,
         @Min(1) @Max(256) @Nullable Integer threads,
-        @DefaultValue @Valid Etcd etcd,
+        @DefaultValue @Valid @NestedConfigurationProperty EtcdProperties etcd,
         @DefaultValue @Valid @NestedConfigurationProperty EurekaProperties eureka,
         @DefaultValue @Valid @NestedConfigurationProperty ConfigProperties config,
         @DefaultValue @Valid @NestedConfigurationProperty ConsulProperties consul,
@@ -81,46 +88,9 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         }
     }
 
-    /** What the settings of every protocol have. */
-    public interface Listener {
-
-        /** Returns its port, 0 for any that is free. */
-        int port();
-
-        /** Returns the namespace of its clients. */
-        String namespace();
-
-        /** Returns where clients reach the port, null if that follows from the advertised host. */
-        default @Nullable URI advertisedUrl() {
-            return null;
-        }
-    }
-
-    /**
-     * Clients of etcd, v3 and v2.
-     *
-     * @param port Port for gRPC and HTTP; 0 takes any that is free.
-     * @param namespace Namespace of the keys.
-     * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
-     */
-    public record Etcd(@DefaultValue("2379") @Min(0) @Max(65535) int port, @DefaultValue("default") String namespace,
-            @Nullable URI advertisedUrl) implements Listener {
-
-        public Etcd {
-            var _ = new NamespaceName(namespace);
-            checkUrl(advertisedUrl);
-        }
-    }
-
     /** Reads them before there are beans. */
     public static ProtocolProperties of(Environment environment) {
         return Binder.get(environment).bindOrCreate("roster.protocol", ProtocolProperties.class);
-    }
-
-    /** Reads which protocols are switched on, and nothing else: the start asks some twenty times. */
-    public static List<Protocol> enabledIn(Environment environment) {
-        return Binder.get(environment).bind("roster.protocol.enabled", Bindable.listOf(String.class))
-                .orElseGet(List::of).stream().filter(name -> !name.isBlank()).map(ProtocolProperties::named).toList();
     }
 
     /**
@@ -128,8 +98,8 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
      *
      * @throws StartRefusedException if a name is that of none
      */
-    public Map<Protocol, Listener> protocols() {
-        Map<Protocol, Listener> protocols = new EnumMap<>(Protocol.class);
+    public Map<Protocol, PortProperties> protocols() {
+        Map<Protocol, PortProperties> protocols = new EnumMap<>(Protocol.class);
         for (String name : enabled) {
             Protocol protocol = named(name);
             protocols.put(protocol, switch (protocol) {
@@ -172,13 +142,6 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
             // Without its cause, since the report of a failed start shows only the innermost one.
             throw new IllegalArgumentException(
                     "anonymous-networks has " + text + ", expected a range of addresses such as 10.0.0.0/8");
-        }
-    }
-
-    static void checkUrl(@Nullable URI url) {
-        if (url != null && (url.getHost() == null || !url.toString().matches("https?://[^/?#@]+"))) {
-            throw new IllegalArgumentException("advertised-url is " + url
-                    + ", expected scheme, host and port, such as https://roster-1.example.org:2379");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.server.argument.Secret;
 import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
 import dev.roster.server.registry.RegistryRules;

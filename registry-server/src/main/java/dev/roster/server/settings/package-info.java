@@ -1,6 +1,6 @@
 /**
- * What an operator sets: the properties under {@code roster.*}, the data directory, and the refusal to start that says which
- * of them to change. Commands and keys read them, too; only the composition root gives them to the features.
+ * What an operator sets: the properties under {@code roster.*} and the data directory. Each protocol has its own
+ * properties, which {@link dev.roster.server.settings.ProtocolProperties} joins. Features never read settings.
  */
 @NullMarked
 package dev.roster.server.settings;

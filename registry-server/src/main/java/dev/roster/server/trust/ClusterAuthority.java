@@ -1,6 +1,6 @@
 package dev.roster.server.trust;
 
-import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.store.raft.MemberTls;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.roster.server.trust;
 
-import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.argument.StartRefusedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.roster.server.trust;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
-import dev.roster.server.settings.StartRefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;

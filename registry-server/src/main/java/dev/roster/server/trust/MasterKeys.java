@@ -1,11 +1,11 @@
 package dev.roster.server.trust;
 
+import dev.roster.server.argument.Secret;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.LocalKeyWrapping;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.Secret;
-import dev.roster.server.settings.StartRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.roster.server.trust;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberTls;
 import java.security.KeyStore;
 import org.jspecify.annotations.Nullable;

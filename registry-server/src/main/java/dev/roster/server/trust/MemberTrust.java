@@ -1,8 +1,8 @@
 package dev.roster.server.trust;
 
+import dev.roster.server.argument.Secret;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.Secret;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,8 +3,8 @@ package dev.roster.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.OutsiderException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.ReadsOutput;
-import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.argument.StartRefusedException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

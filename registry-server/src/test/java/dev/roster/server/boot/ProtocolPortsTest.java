@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.protocol.OpenStreams;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Connections;
@@ -11,7 +12,6 @@ import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.roster.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;

@@ -2,10 +2,10 @@ package dev.roster.server.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.identity.TestAuthority;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.trust.JoinToken;
 import dev.roster.server.trust.JoinTokenFile;
 import java.io.IOException;

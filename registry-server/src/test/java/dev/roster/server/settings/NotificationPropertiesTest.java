@@ -3,6 +3,7 @@ package dev.roster.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.notification.EventType;
 import dev.roster.server.notification.Receiver;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.roster.server.argument.Secret;
 import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.store.raft.MemberAddress;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.roster.server.trust;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.roster.server.settings.StartRefusedException;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.store.raft.MemberTls;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

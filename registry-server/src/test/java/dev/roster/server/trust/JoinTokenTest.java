@@ -3,7 +3,7 @@ package dev.roster.server.trust;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.roster.server.settings.Secret;
+import dev.roster.server.argument.Secret;
 import java.security.SecureRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

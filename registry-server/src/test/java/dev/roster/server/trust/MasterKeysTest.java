@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cli.OperatorCommand;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.KeyWrapping.Wrapped;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

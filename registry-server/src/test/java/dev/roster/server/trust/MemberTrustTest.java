@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.ReadsOutput;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

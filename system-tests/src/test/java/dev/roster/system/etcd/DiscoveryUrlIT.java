@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.security.Role;
 import dev.roster.client.RosterClient;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.settings.DiscoveryProperties;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.roster.server.cluster.bootstrap;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.settings.MemberSource;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import java.io.IOException;
 import java.nio.file.Files;

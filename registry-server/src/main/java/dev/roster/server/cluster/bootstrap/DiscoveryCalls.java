@@ -1,7 +1,7 @@
 package dev.roster.server.cluster.bootstrap;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.DiscoveryProperties;
-import dev.roster.server.settings.StartRefusedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The key directory at a discovery URL; names are relative to it. An {@link IOException} is a transient failure, a
- * {@link dev.roster.server.settings.StartRefusedException} a permanent one.
+ * {@link dev.roster.server.argument.StartRefusedException} a permanent one.
  */
 interface DiscoveryKeys {
 

@@ -1,10 +1,10 @@
 package dev.roster.server.cluster.bootstrap;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.bootstrap.DiscoveryKeys.Entry;
 import dev.roster.server.settings.DiscoveryProperties;
 import dev.roster.server.settings.MemberSource;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import java.io.IOException;
 import java.net.URI;

@@ -3,9 +3,9 @@ package dev.roster.server.cluster.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.bootstrap.SrvLookup.Srv;
 import dev.roster.server.settings.MemberSource;
-import dev.roster.server.settings.StartRefusedException;
 import dev.roster.server.store.raft.MemberAddress;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -11,7 +11,6 @@ import dev.roster.server.registry.Traits;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.settings.DnsProperties;
 import dev.roster.server.settings.ProtocolProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

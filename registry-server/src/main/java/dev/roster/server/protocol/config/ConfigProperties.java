@@ -1,12 +1,15 @@
-package dev.roster.server.settings;
+package dev.roster.server.protocol.config;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.Secret;
+import dev.roster.server.protocol.plugin.PortProperties;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -19,10 +22,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     they reach clients as they are.
  * @param encryptSalt Salt of those values, in hexadecimal digits.
  */
+@ConfigurationPropertiesSource
 public record ConfigProperties(@DefaultValue("8888") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace,
         @DefaultValue List<String> labels, @Nullable Secret encryptKey,
-        @DefaultValue("deadbeef") String encryptSalt) implements ProtocolProperties.Listener {
+        @DefaultValue("deadbeef") String encryptSalt) implements PortProperties {
 
     public ConfigProperties {
         var _ = new NamespaceName(namespace);

@@ -1,4 +1,4 @@
-package dev.roster.server.settings;
+package dev.roster.server.argument;
 
 /**
  * A property that nobody may read in a log, a report or an error message.

@@ -1,4 +1,4 @@
-package dev.roster.server.settings;
+package dev.roster.server.argument;
 
 /** The server does not start, for a reason that the operator can remove. */
 public final class StartRefusedException extends RuntimeException {

@@ -1,10 +1,12 @@
-package dev.roster.server.settings;
+package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.plugin.PortProperties;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -17,12 +19,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param containerCheckInterval How often empty containers, and znodes whose time to live is over, are deleted.
  * @param discoveryRoots Paths below which Curator's discovery registers the services that the registry is to show.
  */
+@ConfigurationPropertiesSource
 public record ZooKeeperProperties(@DefaultValue("2181") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace, @DefaultValue("4s") Duration minSessionTimeout,
         @DefaultValue("40s") Duration maxSessionTimeout,
-        @DefaultValue("1m") Duration containerCheckInterval, @DefaultValue("/services") List<String> discoveryRoots)
-        implements
-            ProtocolProperties.Listener {
+        @DefaultValue("1m") Duration containerCheckInterval, @DefaultValue("/services") List<String> discoveryRoots) implements PortProperties {
 
     public ZooKeeperProperties {
         var _ = new NamespaceName(namespace);

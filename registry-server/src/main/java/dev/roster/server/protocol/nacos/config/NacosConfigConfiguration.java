@@ -1,15 +1,13 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.nacos.config;
 
 import dev.roster.server.config.ConfigReleases;
-import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
-import dev.roster.server.protocol.nacos.config.ConfigCalls;
-import dev.roster.server.store.Store;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ThreadFactory;
 import org.springframework.context.annotation.Bean;
@@ -21,9 +19,8 @@ import org.springframework.context.annotation.Configuration;
 class NacosConfigConfiguration {
 
     @Bean
-    Calls nacosConfigCalls(Store store, ConfigReleases releases, ConfigSecrets secrets, ItemSignals signals,
+    Calls nacosConfigCalls(NacosItems items, ConfigReleases releases, ItemSignals signals,
             FairCpuExecutor heavy, MeterRegistry meters) {
-        NacosItems items = new NacosItems(store, secrets);
         ThreadFactory readers = Thread.ofVirtual().name("nacos-config").factory();
         return new ConfigCalls(items, new NacosPublisher(releases, items), signals, heavy,
                 task -> readers.newThread(task).start(), meters);

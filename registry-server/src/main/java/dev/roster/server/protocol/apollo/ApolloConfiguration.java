@@ -1,25 +1,18 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.apollo;
 
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
-import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.ClientUrls;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.apollo.ApolloHandler;
-import dev.roster.server.protocol.apollo.Notifications;
-import dev.roster.server.protocol.apollo.Signatures;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
-import dev.roster.server.settings.ProtocolProperties;
-import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,16 +34,6 @@ class ApolloConfiguration {
     @Bean
     Job apolloClientUrlJob(ClientUrls apolloClientUrls) {
         return Job.every("apollo-client-urls", Duration.ofSeconds(2), apolloClientUrls::refresh);
-    }
-
-    @Bean
-    AccessKeys apolloAccessKeys(Store store, SecretVault vault, ProtocolProperties protocols) {
-        return new AccessKeys(store, vault, new NamespaceName(protocols.apollo().keysNamespace()));
-    }
-
-    @Bean
-    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates) {
-        return new ApolloConfigs(store, secrets, keys, gates.of(Protocol.APOLLO).namespace());
     }
 
     @Bean

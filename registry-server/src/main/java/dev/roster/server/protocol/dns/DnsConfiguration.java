@@ -1,19 +1,15 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.dns;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.dns.DnsClientLimits;
-import dev.roster.server.protocol.dns.Forwarders;
-import dev.roster.server.protocol.dns.NameServer;
-import dev.roster.server.protocol.dns.Zone;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.security.Caller;
-import dev.roster.server.settings.DnsProperties;
-import dev.roster.server.settings.ProtocolProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,17 +26,15 @@ class DnsConfiguration {
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
     @Bean
-    Zone dnsZone(ProtocolProperties properties, RegistryIndexes indexes, Ports ports) {
-        DnsProperties dns = properties.dns();
+    Zone dnsZone(DnsProperties dns, SharedSettings shared, RegistryIndexes indexes, Ports ports) {
         RegistryIndex index = indexes.of(new NamespaceName(dns.namespace()));
         Caller asker = dns.caller();
-        return new Zone(dns.rules(properties.consul().datacenter()), () -> index.recent(asker),
+        return new Zone(dns.rules(shared.datacenter()), () -> index.recent(asker),
                 () -> ports.url(Protocol.DNS).map(URI::getHost), ThreadLocalRandom::current);
     }
 
     @Bean
-    Routes dnsRoutes(Zone zone, ProtocolProperties properties, CallPipelines gates, MeterRegistry meters) {
-        DnsProperties dns = properties.dns();
+    Routes dnsRoutes(Zone zone, DnsProperties dns, CallPipelines gates, MeterRegistry meters) {
         log.info("DNS answers only {} (roster.protocol.dns.networks)",
                 dns.networks().isEmpty() ? "loopback" : String.join(", ", dns.networks()));
         return new NameServer(zone, Forwarders.at(dns.forwarderSockets()),

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.etcd.v3.admin;
 
 import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView;
@@ -19,20 +19,14 @@ import dev.roster.server.protocol.etcd.EtcdUsers;
 import dev.roster.server.protocol.etcd.EtcdUsers.SignIn;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.Headers;
-import dev.roster.server.protocol.etcd.v3.admin.Alarms;
-import dev.roster.server.protocol.etcd.v3.admin.AuthService;
-import dev.roster.server.protocol.etcd.v3.admin.ClusterService;
-import dev.roster.server.protocol.etcd.v3.admin.MaintenanceService;
-import dev.roster.server.protocol.etcd.v3.admin.SnapshotService;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Tickets;
 import dev.roster.server.security.Users;
-import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.ProtocolProperties;
-import dev.roster.server.settings.RosterProperties;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -63,10 +57,9 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    EtcdUsers etcdUsers(Users users, EtcdRoles roles, ReadFence fence, RosterProperties roster,
-            ProtocolProperties protocols) {
-        SignIn withSecurity = protocols.anonymousRole() == Role.NONE ? SignIn.REQUIRED : SignIn.OPTIONAL;
-        return new EtcdUsers(users, roles, fence, roster.security().enabled() ? withSecurity : SignIn.OFF);
+    EtcdUsers etcdUsers(Users users, EtcdRoles roles, ReadFence fence, SharedSettings shared) {
+        SignIn withSecurity = shared.anonymousRole() == Role.NONE ? SignIn.REQUIRED : SignIn.OPTIONAL;
+        return new EtcdUsers(users, roles, fence, shared.securityEnabled() ? withSecurity : SignIn.OFF);
     }
 
     @Bean
@@ -88,7 +81,7 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    EtcdService etcdSnapshotService(Backups backups, DataDirectory data, UsageSurvey survey) {
-        return new SnapshotService(backups, data.scratch("etcd"), () -> survey.own().state().used());
+    EtcdService etcdSnapshotService(Backups backups, SharedSettings shared, UsageSurvey survey) {
+        return new SnapshotService(backups, shared.scratchFolder().apply("etcd"), () -> survey.own().state().used());
     }
 }

@@ -1,9 +1,9 @@
-package dev.roster.server.settings;
+package dev.roster.server.protocol.dns;
 
 import dev.roster.server.argument.AddressRange;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.protocol.dns.ZoneRules;
+import dev.roster.server.protocol.plugin.PortProperties;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -40,15 +41,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param udpRate Most answers by UDP that an address beyond loopback gets in a second. Beyond that it is told to use TCP.
  * @param forwarders Resolvers for all other names: IP addresses, perhaps with a port. Without any, such names are refused.
  */
+@ConfigurationPropertiesSource
 public record DnsProperties(@DefaultValue("8600") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace, @DefaultValue List<String> networks,
         @DefaultValue List<String> services,
         @Nullable String domain, @DefaultValue("0s") Duration ttl, @DefaultValue Map<String, Duration> serviceTtl,
         @DefaultValue("0s") Duration negativeTtl, @DefaultValue("false") boolean onlyPassing,
         @Min(1) @Nullable Integer maxAnswers,
-        @DefaultValue("1000") @Min(1) int udpRate, @DefaultValue List<String> forwarders)
-        implements
-            ProtocolProperties.Listener {
+        @DefaultValue("1000") @Min(1) int udpRate, @DefaultValue List<String> forwarders) implements PortProperties {
 
     /** Its length leaves room in a name for an IPv6 address and the longest datacenter. */
     private static final Pattern DOMAIN = Pattern.compile("(?=.{1,128}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.etcd.v3.keys;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.KeyElections;
@@ -13,12 +13,9 @@ import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.EtcdV3;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Statuses;
-import dev.roster.server.protocol.etcd.v3.keys.ConcurrencyService;
-import dev.roster.server.protocol.etcd.v3.keys.KvService;
-import dev.roster.server.protocol.etcd.v3.keys.LeaseService;
-import dev.roster.server.protocol.etcd.v3.keys.WatchService;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Routes;
-import dev.roster.server.settings.ProtocolProperties;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -61,7 +58,7 @@ class EtcdV3Configuration {
     }
 
     @Bean
-    Routes etcdV3Routes(Headers headers, List<EtcdService> services, ProtocolProperties properties) {
-        return EtcdV3.routes(gate, headers, services, properties.memoryBytes(Runtime.getRuntime().maxMemory()));
+    Routes etcdV3Routes(Headers headers, List<EtcdService> services, SharedSettings shared) {
+        return EtcdV3.routes(gate, headers, services, shared.memoryBytes());
     }
 }

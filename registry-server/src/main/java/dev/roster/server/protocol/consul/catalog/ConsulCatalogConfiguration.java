@@ -1,23 +1,19 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.consul.catalog;
 
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
-import dev.roster.server.protocol.consul.catalog.ClusterReads;
-import dev.roster.server.protocol.consul.catalog.ConsulCatalog;
-import dev.roster.server.protocol.consul.catalog.DefinitionFolder;
-import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndexes;
-import dev.roster.server.settings.ConsulProperties;
-import dev.roster.server.settings.ProtocolProperties;
-import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.settings.StartRefusedException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,10 +29,9 @@ class ConsulCatalogConfiguration {
 
     @Bean
     ConsulCatalog consulCatalog(Router router, RegistryIndexes indexes, ServiceCatalog catalog,
-            ProtocolProperties protocols, RosterProperties properties, MeterRegistry meters) {
-        ConsulProperties consul = protocols.consul();
+            ConsulProperties consul, SharedSettings shared, MeterRegistry meters) {
         var settings = new ConsulCatalog.Settings(router.namespace(), consul.datacenter(), consul.sharedAgent(),
-                consul.deregisterCriticalAfter(), properties.check().allowUnverifiedTls());
+                consul.deregisterCriticalAfter(), shared.allowUnverifiedTls());
         return new ConsulCatalog(settings, indexes.of(router.namespace()), catalog, meters);
     }
 
@@ -58,9 +53,9 @@ class ConsulCatalogConfiguration {
     /** Only the leader applies its folder, so members whose files differ for a while do not undo each other's work. */
     @Bean
     @Nullable
-    Job consulDefinitionJob(ConsulCatalog catalog, ProtocolProperties protocols, ClusterView cluster,
+    Job consulDefinitionJob(ConsulCatalog catalog, ConsulProperties consul, ClusterView cluster,
             RestoreSeed seed) {
-        Path path = protocols.consul().definitions();
+        Path path = consul.definitions();
         if (path == null) {
             return null;
         }

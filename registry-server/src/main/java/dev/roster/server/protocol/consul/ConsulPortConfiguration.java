@@ -1,13 +1,10 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.consul;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.consul.ConsulError;
-import dev.roster.server.protocol.consul.Queries;
-import dev.roster.server.protocol.consul.Router;
-import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import java.security.SecureRandom;
 import java.util.Random;
 import org.springframework.context.annotation.Bean;
@@ -19,8 +16,8 @@ import org.springframework.context.annotation.Configuration;
 class ConsulPortConfiguration {
 
     @Bean
-    Router consulRouter(CallPipelines gates, ProtocolProperties protocols) {
-        return new Router(gates.of(Protocol.CONSUL), protocols.consul().datacenter());
+    Router consulRouter(CallPipelines gates, ConsulProperties consul) {
+        return new Router(gates.of(Protocol.CONSUL), consul.datacenter());
     }
 
     @Bean

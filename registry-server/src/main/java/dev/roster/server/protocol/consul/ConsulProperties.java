@@ -1,12 +1,14 @@
-package dev.roster.server.settings;
+package dev.roster.server.protocol.consul;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.protocol.plugin.PortProperties;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesSource;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -22,13 +24,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param definitions Folder of JSON files that define services, the same on all members.
  * @param sessionTimeout Time after which a session without a TTL ends, unless it is renewed; 0 means never.
  */
+@ConfigurationPropertiesSource
 public record ConsulProperties(@DefaultValue("8500") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace,
         @DefaultValue("dc1") @Pattern(regexp = "[a-z0-9_-]{1,63}") String datacenter,
         @DefaultValue("false") boolean sharedAgent, @DefaultValue("24h") Duration deregisterCriticalAfter,
-        @Nullable Path definitions, @DefaultValue("0") Duration sessionTimeout)
-        implements
-            ProtocolProperties.Listener {
+        @Nullable Path definitions, @DefaultValue("0") Duration sessionTimeout) implements PortProperties {
 
     public ConsulProperties {
         var _ = new NamespaceName(namespace);

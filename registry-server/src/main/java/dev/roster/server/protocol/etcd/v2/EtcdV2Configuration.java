@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
@@ -8,8 +8,7 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdUsers;
-import dev.roster.server.protocol.etcd.v2.EtcdV2;
-import dev.roster.server.protocol.etcd.v2.NodeProblems;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Routes;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.eureka.Eureka;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndexes;

@@ -1,20 +1,13 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.nacos.Calls;
-import dev.roster.server.protocol.nacos.GrpcServices;
-import dev.roster.server.protocol.nacos.Isolation;
-import dev.roster.server.protocol.nacos.NacosError;
-import dev.roster.server.protocol.nacos.OpenApi;
-import dev.roster.server.protocol.nacos.ServerCalls;
-import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.security.Tickets;
-import dev.roster.server.settings.ProtocolProperties;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +21,8 @@ import org.springframework.context.annotation.Configuration;
 class NacosPortConfiguration {
 
     @Bean
-    Tenants nacosTenants(CallPipelines gates, ProtocolProperties protocols) {
-        return new Tenants(gates.of(Protocol.NACOS).namespace(), protocols.nacos().anonymousTenants());
+    Tenants nacosTenants(CallPipelines gates, NacosProperties nacos) {
+        return new Tenants(gates.of(Protocol.NACOS).namespace(), nacos.anonymousTenants());
     }
 
     @Bean

@@ -1,4 +1,4 @@
-package dev.roster.server.settings;
+package dev.roster.server.protocol.config;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

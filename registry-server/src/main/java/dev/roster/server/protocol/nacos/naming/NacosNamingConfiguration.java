@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.protocol.nacos.naming;
 
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.job.Job;
@@ -7,13 +7,8 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.NamespaceEndpoints;
 import dev.roster.server.protocol.nacos.Tenants;
-import dev.roster.server.protocol.nacos.naming.CatalogWatches;
-import dev.roster.server.protocol.nacos.naming.InstanceEndpoints;
-import dev.roster.server.protocol.nacos.naming.Lookups;
-import dev.roster.server.protocol.nacos.naming.NamingRpcs;
-import dev.roster.server.protocol.nacos.naming.Registrants;
-import dev.roster.server.protocol.nacos.naming.ServiceEndpoints;
-import dev.roster.server.protocol.nacos.naming.UdpSubscribers;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
@@ -28,7 +23,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -50,8 +44,8 @@ class NacosNamingConfiguration {
 
     /** Nothing is read from it. */
     @Bean
-    DatagramChannel nacosPushChannel(ServerProperties server) throws IOException {
-        return DatagramChannel.open().bind(new InetSocketAddress(server.getAddress(), 0));
+    DatagramChannel nacosPushChannel(SharedSettings shared) throws IOException {
+        return DatagramChannel.open().bind(new InetSocketAddress(shared.address(), 0));
     }
 
     @Bean

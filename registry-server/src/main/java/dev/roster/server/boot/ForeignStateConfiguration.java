@@ -1,0 +1,130 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.curator.DiscoveryMirror;
+import dev.roster.server.curator.DiscoveryRoots;
+import dev.roster.server.job.Job;
+import dev.roster.server.kv.KeyLeases;
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.Scans;
+import dev.roster.server.kv.consul.Entries;
+import dev.roster.server.kv.consul.EntryEdits;
+import dev.roster.server.kv.consul.EntrySessions;
+import dev.roster.server.kv.consul.SessionReaper;
+import dev.roster.server.kv.etcd2.NodeTree;
+import dev.roster.server.kv.znodes.Znodes;
+import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.protocol.zookeeper.ZooKeeperProperties;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * The stored state of Consul, ZooKeeper and etcd v2, and the jobs that expire and mirror it. They exist even where the
+ * protocol is off, because that member may become the leader of others that serve it.
+ */
+@Configuration(proxyBeanMethods = false)
+class ForeignStateConfiguration {
+    /** ZooKeeper's watches may take an eighth of the heap. */
+    private static final int WATCHES_PART = 8;
+
+    private final NamespaceName consulNamespace;
+    private final ZooKeeperProperties zookeeper;
+
+    ForeignStateConfiguration(ProtocolProperties protocols) {
+        this.consulNamespace = new NamespaceName(protocols.consul().namespace());
+        this.zookeeper = protocols.zookeeper();
+    }
+
+    @Bean
+    Entries entries(Store store, Scans scans) {
+        return new Entries(store, consulNamespace, scans);
+    }
+
+    @Bean
+    EntryEdits entryEdits(Store store, KeyQuota quota) {
+        return new EntryEdits(store, consulNamespace, quota);
+    }
+
+    @Bean
+    EntrySessions entrySessions(Store store, KeyQuota quota, KeyLeases leases, Scans scans, SecureRandom random) {
+        return new EntrySessions(store, consulNamespace, quota, leases, scans, random::nextLong);
+    }
+
+    /** A member without the protocol knows no checks, and ends no session because of them. */
+    @Bean
+    Job consulSessionJob(Store store, EntrySessions sessions, Optional<NodeChecks> checks,
+            MeterRegistry meters) {
+        SessionReaper reaper = new SessionReaper(store, sessions,
+                (node, check) -> checks.isEmpty() || checks.get().isHealthy(node, check), Thread::startVirtualThread,
+                meters);
+        return Job.every("consul-sessions", Duration.ofMillis(200), reaper::reap).leaderOnly()
+                .whenSkipped(reaper::reset);
+    }
+
+    @Bean
+    Job tombstoneJob(Entries entries) {
+        return Job.every("consul-tombstones", Duration.ofSeconds(5), entries::mergeTombstones).leaderOnly();
+    }
+
+    @Bean
+    Znodes znodes(Store store, KeyQuota quota, KeyLeases leases, Scans scans, SecureRandom random, InstantSource clock,
+            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters, Optional<Znodes.Vouching> vouching) {
+        return new Znodes(new NamespaceName(zookeeper.namespace()),
+                new Znodes.Parts(store, quota, leases, scans, random::nextLong, clock, executor, meters),
+                vouching.orElse((_, _) -> false), Runtime.getRuntime().maxMemory() / WATCHES_PART);
+    }
+
+    @Bean
+    Job znodeWatchJob(Znodes znodes) {
+        return Job.every("znode-watches", Duration.ofMillis(200), znodes::advance);
+    }
+
+    @Bean
+    Job ephemeralZnodeJob(Znodes znodes) {
+        return Job.every("ephemeral-znodes", Duration.ofMillis(200), znodes.reaper()::reapEphemerals).leaderOnly()
+                .whenSkipped(znodes.reaper()::reset);
+    }
+
+    @Bean
+    Job idleZnodeJob(Znodes znodes) {
+        return Job.every("idle-znodes", zookeeper.containerCheckInterval(), znodes.reaper()::reapIdle).leaderOnly();
+    }
+
+    @Bean
+    DiscoveryRoots discoveryRoots() {
+        return new DiscoveryRoots(new NamespaceName(zookeeper.namespace()), zookeeper.discoveryRoots());
+    }
+
+    @Bean
+    Job discoveryMirrorJob(Store store, Znodes znodes, DiscoveryRoots roots, ServiceCatalog catalog,
+            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
+        DiscoveryMirror mirror = new DiscoveryMirror(store, znodes, roots, catalog, executor, meters);
+        return Job.every("discovery-mirror", Duration.ofMillis(200), mirror::reconcile).leaderOnly()
+                .whenSkipped(mirror::reset);
+    }
+
+    @Bean
+    NodeTree nodeTree(Store store, ProtocolProperties protocols, KeyQuota quota, Scans scans, SecureRandom random,
+            InstantSource clock,
+            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
+        return new NodeTree(store, new NamespaceName(protocols.etcd().namespace()), quota, scans, random.nextLong(),
+                clock, executor, meters);
+    }
+
+    @Bean
+    Job nodeExpiryJob(NodeTree tree, ClusterView cluster) {
+        return Job.every("etcd-v2-expiry", Duration.ofMillis(200), () -> tree.expire(cluster.state().term()))
+                .leaderOnly().whenSkipped(tree::resetExpiry);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.apollo.AccessKeys;
+import dev.roster.server.config.apollo.ApolloConfigs;
+import dev.roster.server.config.effective.ConfigEnvironments;
+import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.Labels;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.kv.KeyQuota;
+import dev.roster.server.kv.Scans;
+import dev.roster.server.kv.consul.EntryTransactions;
+import dev.roster.server.protocol.CallPipelines;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.config.ConfigProperties;
+import dev.roster.server.protocol.consul.ConsulProperties;
+import dev.roster.server.protocol.dns.DnsProperties;
+import dev.roster.server.protocol.nacos.NacosProperties;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.SharedSettings;
+import dev.roster.server.protocol.zookeeper.ZooKeeperProperties;
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.store.Store;
+import java.util.Optional;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Loads the protocols' own configurations, and gives them their settings and the features that need the store, which
+ * protocols must not see. The scan reads only {@code *Configuration} classes, to keep the start fast.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProtocol
+@ComponentScan(basePackages = "dev.roster.server.protocol", resourcePattern = "**/*Configuration.class")
+class ProtocolFeatureConfiguration {
+    private final ProtocolProperties protocols;
+
+    ProtocolFeatureConfiguration(ProtocolProperties protocols) {
+        this.protocols = protocols;
+    }
+
+    @Bean
+    SharedSettings sharedSettings(RosterProperties roster, ServerProperties server, DataDirectory data) {
+        return new SharedSettings(server.getAddress(), roster.security().enabled(), protocols.anonymousRole(),
+                roster.check().allowUnverifiedTls(), protocols.consul().datacenter(),
+                protocols.memoryBytes(Runtime.getRuntime().maxMemory()), data::scratch);
+    }
+
+    @Bean
+    ConfigProperties configProperties() {
+        return protocols.config();
+    }
+
+    @Bean
+    ConsulProperties consulProperties() {
+        return protocols.consul();
+    }
+
+    @Bean
+    DnsProperties dnsProperties() {
+        return protocols.dns();
+    }
+
+    @Bean
+    NacosProperties nacosProperties() {
+        return protocols.nacos();
+    }
+
+    @Bean
+    ZooKeeperProperties zooKeeperProperties() {
+        return protocols.zookeeper();
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.APOLLO)
+    AccessKeys apolloAccessKeys(Store store, SecretVault vault) {
+        return new AccessKeys(store, vault, new NamespaceName(protocols.apollo().keysNamespace()));
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.APOLLO)
+    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates) {
+        return new ApolloConfigs(store, secrets, keys, gates.of(Protocol.APOLLO).namespace());
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONFIG)
+    ConfigEnvironments configEnvironments(Store store, EffectiveConfigs effective, ConfigSecrets secrets,
+            ConfigProperties properties, Optional<ConfigEnvironments.Decryption> key) {
+        Labels labels = new Labels(new NamespaceName(properties.namespace()), properties.namespacesByLabel());
+        return new ConfigEnvironments(store, effective, secrets, labels, key.orElse(null));
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    EntryTransactions entryTransactions(Store store, KeyQuota quota, Scans scans) {
+        return new EntryTransactions(store, new NamespaceName(protocols.consul().namespace()), quota, scans);
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.NACOS)
+    NacosItems nacosItems(Store store, ConfigSecrets secrets) {
+        return new NacosItems(store, secrets);
+    }
+}
