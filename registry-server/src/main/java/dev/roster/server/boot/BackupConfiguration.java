@@ -4,9 +4,11 @@ import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -31,8 +33,15 @@ class BackupConfiguration {
         return new RestoreSeed(data.path(), restoration, cluster);
     }
 
+    /** Restores the backup that this member was given before its first start, as soon as there is a leader. */
     @Bean
-    RestoreSeedTask restoreSeedTask(RestoreSeed seed) {
-        return new RestoreSeedTask(seed);
+    Job restoreSeedJob(RestoreSeed seed) {
+        return Job.loop("restore-seed", Duration.ofMillis(500), () -> {
+            if (seed.attempt() == RestoreSeed.Attempt.REFUSED) {
+                // The operator must act first.
+                Thread.sleep(Duration.ofSeconds(10));
+            }
+            return false;
+        }).onlyIf(() -> !seed.isSettled()).shutdown(Job.Shutdown.ABANDON);
     }
 }

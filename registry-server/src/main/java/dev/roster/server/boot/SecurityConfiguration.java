@@ -164,12 +164,21 @@ class SecurityConfiguration {
 
         @Bean
         FirstAdminTask firstAdminTask(Store store, PasswordHasher hasher, RosterProperties properties,
-                DataDirectory data, SecureRandom random, InstantSource clock, StartReport report, RestoreSeed seed) {
+                DataDirectory data, SecureRandom random, InstantSource clock, StartReport report) {
             Path given = properties.security().adminPasswordFile();
             PasswordFile file = given == null
                     ? PasswordFile.generated(data.path().resolve(PASSWORD_FILE), random)
                     : PasswordFile.given(given, random);
-            return new FirstAdminTask(seed::isSettled, new FirstAdmin(store, hasher, file, clock), report);
+            return new FirstAdminTask(new FirstAdmin(store, hasher, file, clock), report);
+        }
+
+        /** Starts before the web server, and waits for a restore, which may bring admins. */
+        @Bean
+        Job firstAdminJob(FirstAdminTask task, RestoreSeed seed) {
+            return Job.loop("first-admin", Duration.ofMillis(500), () -> {
+                task.attempt();
+                return false;
+            }).onlyIf(() -> seed.isSettled() && !task.isSettled()).shutdown(Job.Shutdown.ABANDON);
         }
     }
 

@@ -31,7 +31,8 @@ public final class JobScheduler implements AutoCloseable {
             if (runners.containsKey(job.name)) {
                 throw new IllegalArgumentException("two jobs are named " + job.name);
             }
-            Duration initialDelay = job.initialDelay.plus(STAGGER.multipliedBy(runners.size()));
+            Duration offset = job.initialDelay.isZero() ? Duration.ZERO : STAGGER.multipliedBy(runners.size());
+            Duration initialDelay = job.initialDelay.plus(offset);
             runners.put(job.name, new JobRunner(job, initialDelay, isLeader, executor, clock, meters));
         }
     }
