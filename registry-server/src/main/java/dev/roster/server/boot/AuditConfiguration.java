@@ -25,9 +25,11 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** The audit log as the cluster keeps it. */
 @Configuration(proxyBeanMethods = false)
+@Import({AuditQueue.class, AuditTrail.class})
 class AuditConfiguration {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -35,11 +37,6 @@ class AuditConfiguration {
     AuditWriter auditWriter(RosterProperties properties, InstantSource clock, SecureRandom random,
             AtomixReplicator replicator) {
         return new AuditWriter(properties.cluster().member(), clock, random, replicator.stateMachine()::dataVersion);
-    }
-
-    @Bean
-    AuditQueue auditQueue(AuditWriter writer, InstantSource clock, MeterRegistry meters) {
-        return new AuditQueue(writer, clock, meters);
     }
 
     @Bean
@@ -90,11 +87,6 @@ class AuditConfiguration {
         }
         // Asked each time, since a bundle may be replaced while the server runs.
         return () -> bundles.getBundle(name).createSslContext().getSocketFactory();
-    }
-
-    @Bean
-    AuditTrail auditTrail(Store store) {
-        return new AuditTrail(store);
     }
 
     /** At shutdown it stores the entries that other jobs have queued while stopping. */

@@ -1,40 +1,51 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Upstream;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.changeset.ChangeSetReviews;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.changeset.ScheduledPublications;
+import dev.roster.server.config.check.ApplicationMetadatas;
+import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.config.transfer.ConfigExports;
+import dev.roster.server.config.transfer.ConfigImports;
+import dev.roster.server.config.transfer.ImportRuns;
+import dev.roster.server.job.Job;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.AuditStamp;
+import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Configuration: items, their versions, and what is known of them. */
 @Configuration(proxyBeanMethods = false)
+@Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, HistoryPolicies.class, ItemNotes.class,
+        ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
+        ChangeSetReviews.class, ChangeSetPublisher.class})
 class ConfigCenterConfiguration {
 
     @Bean
     ConfigReleases configReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
             Upstream upstream) {
         return new ConfigReleases(store, clock, meters, vault, upstream);
-    }
-
-    @Bean
-    NamespaceRules namespaceRules(Store store) {
-        return new NamespaceRules(store);
-    }
-
-    @Bean
-    Emergencies emergencies(Store store, InstantSource clock) {
-        return new Emergencies(store, clock);
     }
 
     @Bean
@@ -48,17 +59,26 @@ class ConfigCenterConfiguration {
     }
 
     @Bean
-    ConfigSearch configSearch(Store store) {
-        return new ConfigSearch(store);
+    ItemSignals itemSignals(Store store) {
+        return new ItemSignals(store);
     }
 
     @Bean
-    HistoryPolicies historyPolicies(Store store) {
-        return new HistoryPolicies(store);
+    ConfigImports configImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
+            AuditStamp stamp,
+            SecureRandom random, MeterRegistry meters) {
+        return new ConfigImports(store, releases, changeSets, vault, stamp, random::nextLong, meters);
     }
 
     @Bean
-    ItemNotes itemNotes(Store store) {
-        return new ItemNotes(store);
+    ChangeSets changeSets(Store store, InstantSource clock, SecretVault vault) {
+        return new ChangeSets(store, clock, vault);
+    }
+
+    @Bean
+    Job publicationJob(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
+            MeterRegistry meters) {
+        ScheduledPublications publications = new ScheduledPublications(publisher, authors, audit, meters);
+        return Job.every("scheduled-publications", Duration.ofSeconds(1), publications::round);
     }
 }

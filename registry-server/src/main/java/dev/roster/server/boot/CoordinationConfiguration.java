@@ -17,9 +17,12 @@ import java.time.InstantSource;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Locks and their like. */
 @Configuration(proxyBeanMethods = false)
+@Import({Claims.class, ClaimDirectory.class, Semaphores.class, Counters.class, Queues.class, Barriers.class,
+        CoordinationCounts.class})
 class CoordinationConfiguration {
 
     @Bean
@@ -51,40 +54,5 @@ class CoordinationConfiguration {
                 return room.isOpen();
             }
         };
-    }
-
-    @Bean
-    Claims claims(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
-        return new Claims(store, sessions, room, clock, meters);
-    }
-
-    @Bean
-    ClaimDirectory claimDirectory(Store store) {
-        return new ClaimDirectory(store);
-    }
-
-    @Bean
-    Semaphores semaphores(Store store) {
-        return new Semaphores(store);
-    }
-
-    @Bean
-    Counters counters(Store store) {
-        return new Counters(store);
-    }
-
-    @Bean
-    Queues queues(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock) {
-        return new Queues(store, sessions, room, clock);
-    }
-
-    @Bean
-    Barriers barriers(Store store, Sessions sessions, ClaimWaiters room, InstantSource clock, MeterRegistry meters) {
-        return new Barriers(store, sessions, room, clock, meters);
-    }
-
-    @Bean
-    CoordinationCounts coordinationCensus(Store store, MeterRegistry meters) {
-        return new CoordinationCounts(store, meters);
     }
 }

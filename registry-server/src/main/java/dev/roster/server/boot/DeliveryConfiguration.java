@@ -1,8 +1,6 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.config.ConfigReleases;
-import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.config.delivery.ItemClients;
@@ -10,7 +8,6 @@ import dev.roster.server.config.delivery.SharedReports;
 import dev.roster.server.config.gray.GrayDriver;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.job.Job;
-import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,9 +16,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** What becomes of configuration in applications, and gray releases, which go by it. */
 @Configuration(proxyBeanMethods = false)
+@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class})
 class DeliveryConfiguration {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -29,16 +28,6 @@ class DeliveryConfiguration {
     DeliveryReports deliveryReports(Store store, RosterProperties properties, InstantSource clock,
             MeterRegistry meters) {
         return new DeliveryReports(store, properties.cluster().member(), new RegisteredHealth(store), clock, meters);
-    }
-
-    @Bean
-    ItemAdoptions itemAdoptions(Store store, DeliveryReports reports) {
-        return new ItemAdoptions(store, reports);
-    }
-
-    @Bean
-    ItemClients itemClients(Store store, DeliveryReports reports) {
-        return new ItemClients(store, reports);
     }
 
     @Bean
@@ -51,18 +40,6 @@ class DeliveryConfiguration {
     @Bean
     Job reportJob(SharedReports reports) {
         return Job.every("delivery-reports", ROUND, reports::tick);
-    }
-
-    @Bean
-    GrayReleases grayReleases(Store store, ConfigReleases releases, ChangeSetPublisher changeSets,
-            DeliveryReports reports, InstantSource clock) {
-        return new GrayReleases(store, releases, changeSets, reports, clock);
-    }
-
-    @Bean
-    GrayDriver grayDriver(GrayReleases releases, DeliveryReports reports, InstantSource clock,
-            AuditLog audit, MeterRegistry meters) {
-        return new GrayDriver(releases, reports, clock, audit, meters);
     }
 
     @Bean

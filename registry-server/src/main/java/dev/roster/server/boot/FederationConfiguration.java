@@ -22,7 +22,6 @@ import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.FederationProperties;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -42,10 +41,12 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Other data centers: those that this one follows, and those that follow it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FederationProperties.class)
+@Import({LinkWatch.class, FederationReport.class})
 class FederationConfiguration {
     /** How long a follower's request waits for a change, and so how often each side hears of the other at least. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -66,16 +67,6 @@ class FederationConfiguration {
     ChangeExport changeExport(Store store, Topology topology, ClusterView cluster, Reauthorization reauthorization,
             LastContacts contacts) {
         return new ChangeExport(store, topology, () -> cluster.state().cluster(), reauthorization, contacts, PATIENCE);
-    }
-
-    @Bean
-    LinkWatch linkWatch(Store store, Topology topology, LastContacts contacts, InstantSource clock) {
-        return new LinkWatch(store, topology, contacts, clock);
-    }
-
-    @Bean
-    FederationReport federationReport(Store store, Topology topology, LinkWatch links, MeterRegistry meters) {
-        return new FederationReport(store, topology, links, meters);
     }
 
     /** Without settings, too, two jobs run: the leader removes what earlier settings have left in the store. */

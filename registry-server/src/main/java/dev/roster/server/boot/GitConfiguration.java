@@ -21,7 +21,6 @@ import dev.roster.server.security.AuditStamp;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.GitProperties;
 import dev.roster.server.store.Store;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,10 +31,12 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Namespaces that follow a Git repository. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GitProperties.class)
+@Import({GitMetrics.class, GitSources.class, GitWebhooks.class})
 class GitConfiguration {
     /** Less than the console waits for an answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -55,11 +56,6 @@ class GitConfiguration {
     }
 
     @Bean
-    GitMetrics gitMetrics(MeterRegistry meters) {
-        return new GitMetrics(meters);
-    }
-
-    @Bean
     GitAccess gitAccess(Repositories repositories, SecretVault vault) {
         return new GitAccess(repositories, vault, PATIENCE);
     }
@@ -67,16 +63,6 @@ class GitConfiguration {
     @Bean
     Upstream gitEdits(Store store, GitAccess access, GitMetrics metrics) {
         return new GitEdits(store, access, metrics);
-    }
-
-    @Bean
-    GitSources gitSources(Store store, SecretVault vault, Repositories repositories) {
-        return new GitSources(store, vault, repositories);
-    }
-
-    @Bean
-    GitWebhooks gitWebhooks(Store store, SecretVault vault, GitMetrics metrics) {
-        return new GitWebhooks(store, vault, metrics);
     }
 
     @Bean

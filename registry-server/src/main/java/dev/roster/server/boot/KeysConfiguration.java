@@ -24,9 +24,11 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Keys and values. */
 @Configuration(proxyBeanMethods = false)
+@Import({Keys.class, KeyEdits.class, KeyBrowser.class})
 class KeysConfiguration {
 
     /** Long ranges that may wait for their turn: some seconds of work. */
@@ -60,11 +62,6 @@ class KeysConfiguration {
     }
 
     @Bean
-    Keys keys(Store store, KeyLeases leases, KeyQuota quota, Scans scans) {
-        return new Keys(store, leases, quota, scans);
-    }
-
-    @Bean
     KeyWatches keyWatches(Store store, Reauthorization reauthorization, InstantSource clock, MeterRegistry meters) {
         return new KeyWatches(store, reauthorization, clock, KeyLimits.MAX_WATCHES, meters);
     }
@@ -73,15 +70,5 @@ class KeysConfiguration {
     KeyElections keyElections(Store store, Keys keys, KeyLeases leases, KeyWatches watches,
             @Qualifier("watchExecutor") Executor executor) {
         return new KeyElections(store, keys, leases, watches, executor);
-    }
-
-    @Bean
-    KeyEdits keyEdits(Store store, Keys keys, KeyLeases leases) {
-        return new KeyEdits(store, keys, leases);
-    }
-
-    @Bean
-    KeyBrowser keyBrowser(Store store, KeyQuota quota, Scans scans) {
-        return new KeyBrowser(store, quota, scans);
     }
 }

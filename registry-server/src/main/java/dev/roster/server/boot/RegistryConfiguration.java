@@ -3,7 +3,6 @@ package dev.roster.server.boot;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
-import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.Discovery;
@@ -35,9 +34,13 @@ import java.util.concurrent.Executor;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** The registry: services, instances, their health, and who follows them. */
 @Configuration(proxyBeanMethods = false)
+@Import({ServiceDefinitions.class, InstanceStates.class, SubscriberCounts.class, HealthSurvey.class, Dependencies.class,
+        OperatorActions.class, HostMaintenances.class, Discovery.class, LoadBalancing.class, ExpiryNotice.class,
+        RegistryCounts.class})
 class RegistryConfiguration {
 
     @Bean
@@ -47,18 +50,8 @@ class RegistryConfiguration {
     }
 
     @Bean
-    ServiceDefinitions serviceDefinitions(Store store, InstantSource clock) {
-        return new ServiceDefinitions(store, clock);
-    }
-
-    @Bean
     InstanceHealth instanceHealth(Store store, InstantSource clock, SecureRandom random) {
         return new InstanceHealth(store, clock, random);
-    }
-
-    @Bean
-    InstanceStates instanceStates(Store store, InstantSource clock) {
-        return new InstanceStates(store, clock);
     }
 
     @Bean
@@ -72,21 +65,6 @@ class RegistryConfiguration {
         return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep);
     }
 
-    @Bean
-    SubscriberCounts followers(Subscribers subscribers, Peers peers) {
-        return new SubscriberCounts(subscribers, peers);
-    }
-
-    @Bean
-    HealthSurvey healthSurvey(Store store) {
-        return new HealthSurvey(store);
-    }
-
-    @Bean
-    Dependencies dependencies(Subscribers subscribers, HealthSurvey survey, Peers peers) {
-        return new Dependencies(subscribers, survey, peers);
-    }
-
     /** Its job closes it. */
     @Bean(destroyMethod = "")
     InstanceHistory instanceHistory(Store store, InstantSource clock) {
@@ -96,16 +74,6 @@ class RegistryConfiguration {
     @Bean
     Job instanceHistoryJob(InstanceHistory history) {
         return Job.every("instance-history", Duration.ofMillis(500), history::follow).atStop(history::close);
-    }
-
-    @Bean
-    OperatorActions operatorActions(Store store, InstantSource clock) {
-        return new OperatorActions(store, clock);
-    }
-
-    @Bean
-    HostMaintenances hostMaintenances(Store store, InstantSource clock) {
-        return new HostMaintenances(store, clock);
     }
 
     @Bean
@@ -135,21 +103,6 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Discovery discovery(Store store) {
-        return new Discovery(store);
-    }
-
-    @Bean
-    LoadBalancing loadBalancing(Store store, InstantSource clock) {
-        return new LoadBalancing(store, clock);
-    }
-
-    @Bean
-    ExpiryNotice expiryNotice(LeaseExpiry expiry) {
-        return new ExpiryNotice(expiry);
-    }
-
-    @Bean
     Job expiryJob(ExpiryNotice notice) {
         return Job.every("self-preservation-notice", Duration.ofSeconds(2), notice::refresh);
     }
@@ -162,11 +115,6 @@ class RegistryConfiguration {
     @Bean
     Job emptyServiceJob(EmptyServices services) {
         return Job.every("empty-services", Duration.ofSeconds(10), services::sweep);
-    }
-
-    @Bean
-    RegistryCounts registryCensus(Store store, MeterRegistry meters) {
-        return new RegistryCounts(store, meters);
     }
 
     /** Counts as often as metrics are usually asked for. */

@@ -29,7 +29,6 @@ import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.web.ApiSecurity;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -39,6 +38,7 @@ import java.util.Optional;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.observation.SecurityObservationSettings;
@@ -49,6 +49,8 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 
 /** Connects the security feature with the store and with Spring Security. */
 @Configuration(proxyBeanMethods = false)
+@Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class, Groups.class, Quotas.class,
+        Grants.class, Applications.class})
 class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";
 
@@ -63,58 +65,13 @@ class SecurityConfiguration {
     }
 
     @Bean
-    Users users(Store store, PasswordHasher hasher, InstantSource clock) {
-        return new Users(store, hasher, clock);
-    }
-
-    @Bean
-    UsedTokens usedTokens(Store store, InstantSource clock, MeterRegistry meters) {
-        return new UsedTokens(store, clock, meters);
-    }
-
-    @Bean
     Job tokenJob(UsedTokens used) {
         return Job.every("token-expiry", Duration.ofSeconds(15), used::look);
     }
 
     @Bean
-    TokenUses tokenUses(Store store, InstantSource clock) {
-        return new TokenUses(store, clock);
-    }
-
-    @Bean
     Job tokenUseJob(TokenUses uses) {
         return Job.every("token-uses", Duration.ofSeconds(30), uses::store).atStop(uses::store);
-    }
-
-    @Bean
-    Tokens tokens(Store store, SecureRandom random, InstantSource clock) {
-        return new Tokens(store, random, clock);
-    }
-
-    @Bean
-    CallerResolver callerResolver(InstantSource clock, UsedTokens used) {
-        return new CallerResolver(clock, used);
-    }
-
-    @Bean
-    Groups groups(Store store, InstantSource clock) {
-        return new Groups(store, clock);
-    }
-
-    @Bean
-    Quotas quotas(Store store) {
-        return new Quotas(store);
-    }
-
-    @Bean
-    Grants grants(Store store, InstantSource clock) {
-        return new Grants(store, clock);
-    }
-
-    @Bean
-    Applications applications(Store store, SecureRandom random, InstantSource clock) {
-        return new Applications(store, random, clock);
     }
 
     /** Before the console, whose chain takes every other path. */

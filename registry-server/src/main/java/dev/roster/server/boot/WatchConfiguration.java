@@ -4,6 +4,9 @@ import dev.roster.server.api.watch.WatchLimits;
 import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.NamespaceSummaries;
+import dev.roster.server.overview.Search;
+import dev.roster.server.overview.Timeline;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -11,20 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** The stream of changes, and what it is bounded by. */
 @Configuration(proxyBeanMethods = false)
+@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class})
 class WatchConfiguration {
-
-    @Bean
-    ReadFence readFence(Store store) {
-        return new ReadFence(store);
-    }
-
-    @Bean
-    Namespaces namespaces(Store store) {
-        return new Namespaces(store);
-    }
 
     @Bean
     ChangeFeed changeFeed(Store store, Reauthorization reauthorization) {
