@@ -432,6 +432,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyTheCompositionRootKnowsTheLifecycle() {
+        check(noClasses().that().resideOutsideOfPackages(in("boot"), in("lifecycle")).should().dependOnClassesThat()
+                .resideInAPackage(in("lifecycle")).because("features and edges do not start or stop the member"));
+        check(noClasses().that().resideInAPackage(in("lifecycle")).should()
+                .beMetaAnnotatedWith("org.springframework.stereotype.Component").because("it is wired by boot"));
+    }
+
+    @Test
     void nobodyKnowsTheCompositionRoot() {
         check(noClasses().that().resideOutsideOfPackage(in("boot..")).should().dependOnClassesThat()
                 .resideInAPackage(in("boot.."))
@@ -443,7 +451,7 @@ class ArchitectureTest {
     void onlyTheStartKnowsSettingsKeysAndCommands(String part) {
         check(noClasses().that()
                 .resideOutsideOfPackages(in("boot"), in("cli"), in("cluster.bootstrap"), in("trust"), in("settings"),
-                        in("doctor"))
+                        in("doctor"), in("lifecycle"))
                 .should()
                 .dependOnClassesThat().resideInAPackage(in(part + ".."))
                 .because("features and edges are given what they need, and do not look for it"));
@@ -466,7 +474,7 @@ class ArchitectureTest {
     @Test
     void belowTheEdgesNobodyKnowsSpring() {
         check(noClasses()
-                .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."),
+                .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."), in("lifecycle"),
                         in("cli"), in("doctor"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
                 .should().dependOnClassesThat().resideInAPackage("org.springframework..")
                 .because("core and features are plain objects, made by the composition root and by tests alike;"

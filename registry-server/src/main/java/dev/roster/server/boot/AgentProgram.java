@@ -18,6 +18,8 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.job.Job;
 import dev.roster.server.job.JobExecutor;
 import dev.roster.server.job.JobScheduler;
+import dev.roster.server.lifecycle.JsonLogs;
+import dev.roster.server.lifecycle.StartupMemoryTrim;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.dns.DnsClientLimits;
 import dev.roster.server.protocol.dns.DnsProperties;

@@ -4,6 +4,8 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.MemberChangeAudit;
+import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.DeploymentProperties;

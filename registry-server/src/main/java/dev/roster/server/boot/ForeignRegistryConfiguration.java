@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.EarlyVersionAgreement;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.registry.index.RegistryIndex;

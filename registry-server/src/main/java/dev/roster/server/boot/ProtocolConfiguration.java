@@ -7,6 +7,8 @@ import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.ProtectedMode;
+import dev.roster.server.lifecycle.ProtocolPorts;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.CallerCache;

@@ -1,6 +1,10 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cli.OperatorCommand;
+import dev.roster.server.lifecycle.DnsCache;
+import dev.roster.server.lifecycle.JsonLogs;
+import dev.roster.server.lifecycle.ProtectedMode;
+import dev.roster.server.lifecycle.StartupMemoryTrim;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;

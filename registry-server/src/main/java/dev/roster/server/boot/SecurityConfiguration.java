@@ -3,6 +3,8 @@ package dev.roster.server.boot;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.FirstAdminTask;
+import dev.roster.server.lifecycle.StartReport;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;

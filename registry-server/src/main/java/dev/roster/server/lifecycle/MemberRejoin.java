@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.DataDirectory;
@@ -20,7 +20,7 @@ import org.springframework.util.FileSystemUtils;
  *
  * <p>The notes are not synced. A member that lacks one is told by the others that it was removed, and begins anew one start later.
  */
-final class MemberRejoin {
+public final class MemberRejoin {
 
     /** Holds the pod in which this member took part last. */
     static final String POD = "member-in-pod";
@@ -48,7 +48,7 @@ final class MemberRejoin {
      * @param pod null where members do not come back by themselves; nothing is read or written then
      * @throws StartRefusedException if this member was removed in this pod
      */
-    static MemberRejoin open(Path data, @Nullable String pod) {
+    public static MemberRejoin open(Path data, @Nullable String pod) {
         MemberRejoin readmission = new MemberRejoin(data, pod);
         if (pod != null && Files.exists(data.resolve(REMOVED))) {
             try {
@@ -78,7 +78,7 @@ final class MemberRejoin {
     }
 
     /** Notes that this member takes part in this pod; may be called often. */
-    void takesPart() {
+    public void takesPart() {
         if (!noted && pod != null) {
             noted = true;
             write(POD, pod);
@@ -86,7 +86,7 @@ final class MemberRejoin {
     }
 
     /** Returns a handler that notes a removal of which this member hears from others. */
-    FatalHandler noting(FatalHandler fatal) {
+    public FatalHandler noting(FatalHandler fatal) {
         return (message, cause) -> {
             if (cause instanceof OutsiderException outsider && outsider.wasRemoved()) {
                 wasRemoved();
@@ -96,7 +96,7 @@ final class MemberRejoin {
     }
 
     /** Returns a seat that notes when it is given up. */
-    GracefulLeave.Seat noting(GracefulLeave.Seat seat) {
+    public GracefulLeave.Seat noting(GracefulLeave.Seat seat) {
         return new GracefulLeave.Seat() {
             @Override
             public boolean resign() {

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import java.security.Security;
 import org.jspecify.annotations.Nullable;
@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * Shortens the JVM's DNS caches, unless the operator has set them. By default it keeps an address for 30 s and the
  * absence of one for 10 s, and a member that comes back at a new address would be unreachable for that long.
  */
-final class DnsCache {
+public final class DnsCache {
 
     private static final String SECONDS = "2";
 
     private DnsCache() {}
 
     /** Has to run before the first lookup, when the JVM reads these properties. */
-    static void shorten() {
+    public static void shorten() {
         shorten("networkaddress.cache.ttl", null, "sun.net.inetaddr.ttl");
         shorten("networkaddress.cache.negative.ttl", "10", "sun.net.inetaddr.negative.ttl");
     }

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Others are only asked while this member has no room. {@link #look} may be called by one thread, all else by any.
  */
-final class WriteReadiness {
+public final class WriteReadiness {
     private static final Logger log = LoggerFactory.getLogger(WriteReadiness.class);
     private static final String SUBJECT = "health/takes-writes";
 
@@ -28,19 +28,19 @@ final class WriteReadiness {
     private volatile boolean leftToOthers;
 
     /** @param hasRoom whether there is room on the disk of this member */
-    WriteReadiness(Peers peers, ClusterView cluster, BooleanSupplier hasRoom) {
+    public WriteReadiness(Peers peers, ClusterView cluster, BooleanSupplier hasRoom) {
         this.peers = peers;
         this.cluster = cluster;
         this.hasRoom = hasRoom;
     }
 
     /** Begins to answer the others. */
-    void open() {
+    public void open() {
         peers.answer(SUBJECT, _ -> new byte[]{(byte) (hasRoom() && cluster.state().isReady() ? 1 : 0)});
     }
 
     /** Tells whether there is room for new data. */
-    boolean hasRoom() {
+    public boolean hasRoom() {
         return hasRoom.getAsBoolean();
     }
 
@@ -50,7 +50,7 @@ final class WriteReadiness {
     }
 
     /** Asks the others, if need be. */
-    void look() {
+    public void look() {
         boolean left = !hasRoom() && othersSuffice();
         if (left != leftToOthers) {
             log.info(left

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Gives back, once, the memory that the start has taken: a third of what an idle server would keep. Left to itself the JVM keeps
  * it until a load makes it collect, which may be never.
  */
-final class StartupMemoryTrim {
+public final class StartupMemoryTrim {
     /** By then the compilers are done with the start, and have freed their own memory. */
     private static final Duration AFTER_START = Duration.ofSeconds(5);
 
@@ -30,7 +30,7 @@ final class StartupMemoryTrim {
     private StartupMemoryTrim() {}
 
     /** Does so in a moment, on a thread of its own. For a server that has the JVM to itself. */
-    static void dropSoon() {
+    public static void dropSoon() {
         Thread.ofPlatform().daemon().name("start-garbage").start(() -> {
             try {
                 Thread.sleep(AFTER_START);

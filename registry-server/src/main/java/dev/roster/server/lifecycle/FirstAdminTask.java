@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException;
@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the first admin when the server starts. The member is not ready until there is one. */
-final class FirstAdminTask {
+public final class FirstAdminTask {
     private static final Logger log = LoggerFactory.getLogger(FirstAdminTask.class);
 
     /** Between attempts when the operator must act first. */
@@ -19,18 +19,18 @@ final class FirstAdminTask {
     private final StartReport report;
     private volatile boolean settled;
 
-    FirstAdminTask(FirstAdmin firstAdmin, StartReport report) {
+    public FirstAdminTask(FirstAdmin firstAdmin, StartReport report) {
         this.firstAdmin = firstAdmin;
         this.report = report;
     }
 
     /** Returns whether there is an admin. */
-    boolean isSettled() {
+    public boolean isSettled() {
         return settled;
     }
 
     /** Makes one attempt. The store throws while there is no leader. */
-    void attempt() throws InterruptedException {
+    public void attempt() throws InterruptedException {
         try {
             report.settled(firstAdmin.ensure());
             settled = true;

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.security.Role;
@@ -22,13 +22,13 @@ import org.springframework.core.env.Environment;
  * Checks, before anything listens, that whoever can reach this server has to show who they are: without credentials it
  * listens on loopback only, and for other members beyond loopback only with TLS. There is no property to switch this off.
  */
-final class ProtectedMode {
+public final class ProtectedMode {
     private static final Logger log = LoggerFactory.getLogger(ProtectedMode.class);
 
     private ProtectedMode() {}
 
     /** Refuses settings that leave something open, and a cluster that cannot work. */
-    static void check(Environment environment) {
+    public static void check(Environment environment) {
         RosterProperties properties = Binder.get(environment).bindOrCreate("roster", RosterProperties.class);
         checkListener(environment, properties.security().enabled());
         checkCluster(properties.cluster());
@@ -37,7 +37,7 @@ final class ProtectedMode {
     }
 
     /** Tells whether clients reach this server by TLS. */
-    static boolean hasTls(Environment environment) {
+    public static boolean hasTls(Environment environment) {
         return environment.getProperty("server.ssl.enabled", Boolean.class, true)
                 && Stream.of("server.ssl.bundle", "server.ssl.certificate", "server.ssl.key-store")
                         .anyMatch(environment::containsProperty);

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Tells the audit log who has come or gone, since members that join by themselves, and {@code shrink}, pass no edge. The leader tells what it
  * sees, so a change at the very moment at which it dies is not told. Used by one thread.
  */
-final class MemberChangeAudit {
+public final class MemberChangeAudit {
 
     private static final Caller MEMBERS = new Caller("(members)", Role.ADMIN, Caller.Means.NONE, "local", null);
     private static final String NONE = "none";
@@ -23,12 +23,12 @@ final class MemberChangeAudit {
     private final AuditLog audit;
     private @Nullable Map<String, String> seen;
 
-    MemberChangeAudit(AuditLog audit) {
+    public MemberChangeAudit(AuditLog audit) {
         this.audit = audit;
     }
 
     /** Looks at the state of a member that has caught up. */
-    void look(ClusterState state) {
+    public void look(ClusterState state) {
         Map<String, String> before = seen;
         Map<String, String> now = state.members().stream()
                 .collect(Collectors.toMap(ClusterMember::id, member -> member.voter() ? "voter" : "learner"));

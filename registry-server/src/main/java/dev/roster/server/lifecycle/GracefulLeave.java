@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>May be used by any thread.
  */
-final class GracefulLeave {
+public final class GracefulLeave {
 
     /** Under which another member asks this one to leave; the answer is empty when it has, else why it stays. */
-    static final String SUBJECT = "member/leave";
+    public static final String SUBJECT = "member/leave";
 
     /** For balancers, which ask every few seconds whether a member is ready. */
     static final Duration NOTICE = Duration.ofSeconds(5);
@@ -27,7 +27,7 @@ final class GracefulLeave {
     private final AtomicBoolean underWay = new AtomicBoolean();
 
     /** The part that this member has in the cluster. */
-    interface Seat {
+    public interface Seat {
 
         /** Has another member lead if this one does; tells whether it does not lead then. */
         boolean resign();
@@ -41,7 +41,7 @@ final class GracefulLeave {
     }
 
     /** What this member does for its callers. */
-    interface Service {
+    public interface Service {
 
         /** Says that it is not ready, and goes on for a while. */
         void giveNotice(Duration notice);
@@ -56,13 +56,13 @@ final class GracefulLeave {
         void end();
     }
 
-    GracefulLeave(Seat seat, Service service) {
+    public GracefulLeave(Seat seat, Service service) {
         this.seat = seat;
         this.service = service;
     }
 
     /** Tells whether this member is leaving. */
-    boolean isUnderWay() {
+    public boolean isUnderWay() {
         return underWay.get();
     }
 
@@ -78,7 +78,7 @@ final class GracefulLeave {
      *
      * @return why this member stays, empty when it is out
      */
-    String leave() {
+    public String leave() {
         if (!underWay.compareAndSet(false, true)) {
             return "it is leaving already";
         }

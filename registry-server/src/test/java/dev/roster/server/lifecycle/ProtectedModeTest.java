@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.ReadsOutput;
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.boot.RosterServer;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

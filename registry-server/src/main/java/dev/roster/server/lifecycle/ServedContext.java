@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.web.LeavingFilter;
 import java.time.Duration;
@@ -10,13 +10,13 @@ import org.springframework.context.ConfigurableApplicationContext;
  * What this member does for its callers, as Spring starts and stops it: streams first, then the web server, which waits for its
  * requests. The store goes on meanwhile.
  */
-final class ServedContext implements GracefulLeave.Service {
+public final class ServedContext implements GracefulLeave.Service {
     /** Long enough for a busy writer to be refused once, and to turn to another member. */
     private static final Duration TURNING_AWAY = Duration.ofSeconds(1);
 
     private final ConfigurableApplicationContext context;
 
-    ServedContext(ConfigurableApplicationContext context) {
+    public ServedContext(ConfigurableApplicationContext context) {
         this.context = context;
     }
 

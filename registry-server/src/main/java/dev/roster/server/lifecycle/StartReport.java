@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.security.FirstAdmin.Settled;
 import dev.roster.server.settings.DataDirectory;
@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Says, in one block and once, where the server listens, where its data is, and how to sign in: as soon as it listens and
  * it is known who the first admin is. May be used by any thread.
  */
-final class StartReport {
+public final class StartReport {
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
     private final DataDirectory data;
@@ -18,12 +18,12 @@ final class StartReport {
     private @Nullable String signIn;
     private boolean printed;
 
-    StartReport(DataDirectory data) {
+    public StartReport(DataDirectory data) {
         this.data = data;
     }
 
     /** Notes that the server listens. */
-    synchronized void listening(String atUrl) {
+    public synchronized void listening(String atUrl) {
         url = atUrl;
         if (signIn == null) {
             log.info("Listening on {}, not ready yet: waiting for the store and its first admin", atUrl);
@@ -44,7 +44,7 @@ final class StartReport {
     }
 
     /** Notes that security is switched off. */
-    synchronized void open() {
+    public synchronized void open() {
         signIn = "not needed: security is off, everybody on this machine is an admin";
         print();
     }

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.protocol.OpenStreams;
@@ -26,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 
 /** Opens the ports of foreign protocols after the web server, whose TLS they speak, and stops them before it. */
-final class ProtocolPorts implements SmartLifecycle {
+public final class ProtocolPorts implements SmartLifecycle {
 
     /** For what was begun before a stop. Clients that have vanished never say farewell, and the web server needs its time too. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ final class ProtocolPorts implements SmartLifecycle {
     private final Map<Protocol, Ports.Address> addresses;
     private volatile boolean running;
 
-    ProtocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
+    public ProtocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
         this.ports = ports;
         this.lasting = lasting;
         this.routes = routes;
@@ -53,7 +53,7 @@ final class ProtocolPorts implements SmartLifecycle {
      *
      * @param bound the address of the server, null for all
      */
-    static Map<Protocol, Ports.Address> addresses(ProtocolProperties properties, @Nullable InetAddress bound,
+    public static Map<Protocol, Ports.Address> addresses(ProtocolProperties properties, @Nullable InetAddress bound,
             RosterProperties.Cluster cluster, boolean tls) {
         Map<Protocol, Ports.Address> addresses = new EnumMap<>(Protocol.class);
         properties.protocols().forEach((protocol, listener) -> {

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
@@ -10,7 +10,7 @@ import org.springframework.boot.health.contributor.Status;
  * What this member is good for at this moment, as probes ask for it. {@code roster.yaml} says which of these answers each
  * of them gets, docs/operating/cluster.md what they mean to balancers.
  */
-final class Readiness {
+public final class Readiness {
 
     /** Reads are answered, new data is refused. As part of all health it says nothing; the probe for writers fails by it. */
     static final Status READ_ONLY = new Status("READ_ONLY");
@@ -20,7 +20,7 @@ final class Readiness {
     private final DeployedRevision deployed;
     private final WriteReadiness room;
 
-    Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room) {
+    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room) {
         this.cluster = cluster;
         this.hasAdmin = hasAdmin;
         this.deployed = deployed;
@@ -28,19 +28,19 @@ final class Readiness {
     }
 
     /** Up with data that may be old: it was complete once since the start, and there is somebody who can sign in. */
-    Health reads() {
+    public Health reads() {
         ClusterState state = cluster.state();
         return health(state.caughtUp() && isAdmitted(state));
     }
 
     /** Up with data that is not old, unless requests had better go to others. */
-    Health cluster() {
+    public Health cluster() {
         ClusterState state = cluster.state();
         return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers());
     }
 
     /** Whether there is room for new data. */
-    Health writes() {
+    public Health writes() {
         return room.hasRoom() ? Health.up().build() : Health.status(READ_ONLY).build();
     }
 

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.settings.DataDirectory;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * members that have never run, are ready without that. No member is ready before it has its vote: those that are replaced after it
  * need that for their majority.
  */
-final class DeployedRevision {
+public final class DeployedRevision {
 
     /** Holds the revision in which this member was ready last. */
     static final String FILE = "deployed-revision";
@@ -32,7 +32,7 @@ final class DeployedRevision {
      * @param data as it was before this start
      * @param revision null if nobody said one
      */
-    DeployedRevision(DataDirectory data, @Nullable String revision) {
+    public DeployedRevision(DataDirectory data, @Nullable String revision) {
         this.file = data.path().resolve(FILE);
         this.revision = revision;
         this.kept = revision == null || revision.equals(read());

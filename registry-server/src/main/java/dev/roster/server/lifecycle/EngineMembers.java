@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Members.MemberChangeRefusedException;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Changes of the members by the engine, as the cluster's port. */
-final class EngineMembers implements Members {
+public final class EngineMembers implements Members {
     private static final Logger log = LoggerFactory.getLogger(EngineMembers.class);
 
     /** Longer than a member takes that leaves: its notice, and what is left to answer. */
@@ -26,7 +26,7 @@ final class EngineMembers implements Members {
     private final AtomixReplicator engine;
     private final GracefulLeave departure;
 
-    EngineMembers(AtomixReplicator engine, GracefulLeave departure) {
+    public EngineMembers(AtomixReplicator engine, GracefulLeave departure) {
         this.engine = engine;
         this.departure = departure;
     }

@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Outcome;
@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * Has the members agree on the data version of origins as soon as they can. That takes all of them. Left to the first registration, it
  * would fail while one is away, and some clients never register a second time. To be run again and again by one thread.
  */
-final class EarlyVersionAgreement implements Runnable {
+public final class EarlyVersionAgreement implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(EarlyVersionAgreement.class);
 
     private final Store store;
     private final BooleanSupplier ready;
     private List<String> awaited = List.of();
 
-    EarlyVersionAgreement(Store store, BooleanSupplier ready) {
+    public EarlyVersionAgreement(Store store, BooleanSupplier ready) {
         this.store = store;
         this.ready = ready;
     }

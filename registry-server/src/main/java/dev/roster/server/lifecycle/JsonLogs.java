@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import java.util.Map;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ import org.springframework.core.env.StandardEnvironment;
  *
  * <p>It sets the JVM's handler of uncaught exceptions, so it is not for a server that another program embeds.
  */
-final class JsonLogs implements ApplicationListener<ApplicationEvent>, Ordered {
+public final class JsonLogs implements ApplicationListener<ApplicationEvent>, Ordered {
 
     private static final String CONSOLE = "logging.structured.format.console";
     private static final String FILE = "logging.structured.format.file";

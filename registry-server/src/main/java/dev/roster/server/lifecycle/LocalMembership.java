@@ -1,4 +1,4 @@
-package dev.roster.server.boot;
+package dev.roster.server.lifecycle;
 
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
@@ -9,7 +9,7 @@ import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import java.time.Duration;
 
 /** The part that this member has in the cluster, by the engine. */
-final class LocalMembership implements GracefulLeave.Seat {
+public final class LocalMembership implements GracefulLeave.Seat {
 
     /** Another change may be under way, or a leader be new. */
     private static final int ATTEMPTS = 20;
@@ -18,7 +18,7 @@ final class LocalMembership implements GracefulLeave.Seat {
 
     private final AtomixReplicator engine;
 
-    LocalMembership(AtomixReplicator engine) {
+    public LocalMembership(AtomixReplicator engine) {
         this.engine = engine;
     }
 
