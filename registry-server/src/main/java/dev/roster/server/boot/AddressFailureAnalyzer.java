@@ -7,7 +7,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.core.env.Environment;
 
-/** Says which address cannot be listened on; that of a port in use is Spring Boot's own. */
+/** Reports an address that cannot be bound. Spring Boot itself reports a port that is in use. */
 final class AddressFailureAnalyzer extends AbstractFailureAnalyzer<BindException> {
     private final Environment environment;
 

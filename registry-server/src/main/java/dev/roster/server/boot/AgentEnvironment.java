@@ -27,11 +27,11 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.NestedExceptionUtils;
 
-/** What the agent's settings name on its host: tokens, authorities, folders, addresses. What cannot be used refuses the start. */
+/** The tokens, CAs, folders and addresses that the agent's settings name. An unusable one fails the start. */
 final class AgentEnvironment {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Any will do to find the route; nothing is sent. */
+    /** Any port finds the route; nothing is sent. */
     private static final int SOME_PORT = 9;
 
     private static final Logger log = LoggerFactory.getLogger("roster.start");
@@ -110,20 +110,20 @@ final class AgentEnvironment {
         return http;
     }
 
-    /** Returns the header {@code Authorization} of the agent itself, empty for none. */
+    /** Returns the agent's own {@code Authorization} header, empty for none. */
     String ownAuthorization() {
         return own.get().authorization().orElse("");
     }
 
-    /** Returns that of callers without credentials. */
+    /** Returns the header that is added for callers without credentials. */
     String anonymousAuthorization() {
         return anonymous.get().authorization().orElse("");
     }
 
     /**
-     * Makes a client with the agent's own token, and so with a stream of its own. The first one renews the token.
+     * Creates a client with the agent's token and a stream of its own. The first client renews the token.
      *
-     * @param purpose tells the stream from the agent's others, in the servers' lists of subscribers
+     * @param purpose distinguishes the agent's streams in the servers' subscriber lists
      */
     RosterClient client(String purpose, String namespace) {
         RosterClient client = RosterClient.builder().addresses(properties.servers()).httpClient(http).credentials(own)
@@ -146,7 +146,7 @@ final class AgentEnvironment {
         }
     }
 
-    /** Returns by what other machines reach this one. */
+    /** Returns the address or name by which other machines reach this one. */
     String host() {
         String given = properties.host();
         if (given != null) {

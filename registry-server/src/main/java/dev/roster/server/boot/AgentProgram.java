@@ -70,8 +70,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 
 /**
- * Puts the agent together. Spring Boot gives it the server's ways of settings, logs and failed starts, and no auto-configuration. It is no
- * component, so a server never finds it.
+ * The agent's composition root. It uses Spring Boot's settings, logging and failure reports, but no auto-configuration.
+ * It is not a component, so a server's scan never finds it.
  */
 @EnableConfigurationProperties(AgentProperties.class)
 final class AgentProgram implements ApplicationRunner, DisposableBean {
@@ -99,7 +99,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final List<FailureSource> watched = new CopyOnWriteArrayList<>();
 
-    /** The one that was started last comes first. Guarded by this. */
+    /** Most recently started first. Guarded by this. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final List<Job> jobs = new ArrayList<>();
 
@@ -131,7 +131,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 .properties("spring.config.name=roster", "spring.main.keep-alive=true");
     }
 
-    /** Ports come first: a second agent that is started by mistake must not register anything, and then deregister it. */
+    /** Opens ports first, so that a second agent started by mistake fails before it registers anything. */
     @Override
     public synchronized void run(ApplicationArguments arguments) {
         if (!arguments.getNonOptionArgs().isEmpty()) {
@@ -207,7 +207,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         log.info("The agent answers DNS on port {}", ports.url(Protocol.DNS).orElseThrow().getPort());
     }
 
-    /** With a client of its own, since a file that fails holds back the acknowledgements of its stream. */
+    /** Uses its own client, because a failing file holds back the acknowledgements of its stream. */
     private void render(AgentEnvironment host, Path folder) {
         RosterClient client = start(host.client("files", properties.namespace()));
         try {
@@ -267,7 +267,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
             try {
                 started.pop().close();
             } catch (Exception e) {
-                // The edge of the stop: the other parts have theirs to do.
+                // The other parts must still be closed.
                 log.warn("A part of the agent has not stopped in order", e);
             }
         }

@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The audit log as the cluster keeps it. */
+/** The replicated audit log and its sinks. */
 @Configuration(proxyBeanMethods = false)
 @Import({AuditQueue.class, AuditTrail.class})
 class AuditConfiguration {
@@ -47,7 +47,7 @@ class AuditConfiguration {
                 clock, meters);
     }
 
-    /** Closed after everything that has something to tell. */
+    /** Closed after all beans that write audit entries. */
     @Bean
     AuditAppenders auditOutlets(AuditWriter writer, RosterProperties properties, SslBundles bundles,
             MeterRegistry meters) {
@@ -85,7 +85,7 @@ class AuditConfiguration {
             throw new StartRefusedException("There is no SSL bundle " + name + " (roster.audit.syslog.ssl-bundle).",
                     "Define it as spring.ssl.bundle.pem." + name + ", or name one that there is.");
         }
-        // Asked each time, since a bundle may be replaced while the server runs.
+        // Looked up each time, because a bundle can be reloaded.
         return () -> bundles.getBundle(name).createSslContext().getSocketFactory();
     }
 

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Backups and what brings them back. */
+/** Backup and restore. */
 @Configuration(proxyBeanMethods = false)
 class BackupConfiguration {
 

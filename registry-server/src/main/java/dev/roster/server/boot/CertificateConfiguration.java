@@ -17,10 +17,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * The certificates by which clients know this member: that of the server, and that of Actuator where it has a port and a certificate
- * of its own ({@code management.server}).
- */
+/** The server's TLS certificate, and that of a separate management port ({@code management.server}). */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ManagementServerProperties.class)
 class CertificateConfiguration {
@@ -35,7 +32,7 @@ class CertificateConfiguration {
         return new ServerCertificate("management.server.ssl", "management");
     }
 
-    /** After the settings have come to the factory. */
+    /** Runs after Spring Boot has applied the settings to the factory. */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> certificateReader(ServerCertificate serverCertificate,
             ServerCertificate managementCertificate, ManagementServerProperties management) {
@@ -45,7 +42,7 @@ class CertificateConfiguration {
         };
     }
 
-    /** The port for Actuator has a web server of its own, which shows what the other one does unless it has other settings. */
+    /** The management port has its own web server, which uses the main certificate unless it has its own. */
     @Bean
     ApplicationListener<WebServerInitializedEvent> certificateKeeper(ServerCertificate serverCertificate,
             ServerCertificate managementCertificate, ManagementServerProperties management) {
@@ -58,7 +55,7 @@ class CertificateConfiguration {
         };
     }
 
-    /** Bound when all is made, also the web server. */
+    /** Bound after all beans and the web server exist. */
     @Bean
     MeterBinder certificateMetrics(ServerCertificate serverCertificate, ServerCertificate managementCertificate,
             InstantSource clock) {

@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Configuration: items, their versions, and what is known of them. */
+/** The configuration center: items, versions, checks, change sets, import and export. */
 @Configuration(proxyBeanMethods = false)
 @Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, HistoryPolicies.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Locks and their like. */
+/** Locks, elections, semaphores, counters, queues and barriers. */
 @Configuration(proxyBeanMethods = false)
 @Import({Claims.class, ClaimDirectory.class, Semaphores.class, Counters.class, Queues.class, Barriers.class,
         CoordinationCounts.class})
@@ -35,7 +35,7 @@ class CoordinationConfiguration {
         return new ClaimWaiters(store, reauthorization, System::nanoTime, meters);
     }
 
-    /** Before the web server, which would wait for them. */
+    /** Releases waiting requests before the web server stops, which would otherwise wait for them. */
     @Bean
     SmartLifecycle waitingRoomDoor(ClaimWaiters room) {
         return new SmartLifecycle() {

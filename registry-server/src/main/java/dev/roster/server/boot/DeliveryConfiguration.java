@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** What becomes of configuration in applications, and gray releases, which go by it. */
+/** Delivery reports of applications, and the gray releases that depend on them. */
 @Configuration(proxyBeanMethods = false)
 @Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class})
 class DeliveryConfiguration {

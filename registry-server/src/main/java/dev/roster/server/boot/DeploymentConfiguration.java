@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What an admin would do when members come and go, where they are deployed by their number. */
+/** Automates membership changes for deployments that scale by replica count. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeploymentProperties.class)
 class DeploymentConfiguration {
@@ -30,7 +30,7 @@ class DeploymentConfiguration {
         return MemberRejoin.open(data.path(), properties.cluster().joinsByItself() ? deployment.podUid() : null);
     }
 
-    /** A master key of its own is retired only when others come: until then an earlier release, which knows no other, can go on. */
+    /** A generated master key is retired only once other members join, so a downgrade works until then. */
     @Bean
     @ConditionalOnBooleanProperty("roster.cluster.joins-by-itself")
     Job deploymentJob(RosterProperties properties, DataDirectory data, ClusterView cluster,

@@ -10,7 +10,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** How members meet at a discovery URL. */
+/** Cluster bootstrap by a discovery URL. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DiscoveryProperties.class)
 class DiscoveryConfiguration {

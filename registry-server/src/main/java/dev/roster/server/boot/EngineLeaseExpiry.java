@@ -6,7 +6,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.raft.AtomixReplicator;
 import dev.roster.server.store.raft.ExpiryState;
 
-/** What the engine's leader says of leases, as the cluster's port. */
+/** Adapts the Raft engine to {@link LeaseExpiry}. */
 final class EngineLeaseExpiry implements LeaseExpiry {
     private final AtomixReplicator engine;
 

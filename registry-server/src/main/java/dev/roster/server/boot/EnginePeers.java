@@ -10,20 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
-/** The other members by the engine's messages, as the cluster's port. */
+/** Adapts the Raft engine's messaging to {@link Peers}. */
 final class EnginePeers implements Peers {
 
-    /** A member that works answers within milliseconds. */
+    /** A healthy member responds within milliseconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final AtomixReplicator engine;
     private final Executor executor;
 
-    /**
-     * Makes it.
-     *
-     * @param executor answers questions, each of which may wait
-     */
+    /** @param executor handles requests, which may block */
     EnginePeers(AtomixReplicator engine, Executor executor) {
         this.engine = engine;
         this.executor = executor;

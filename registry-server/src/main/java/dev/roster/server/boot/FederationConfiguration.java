@@ -43,12 +43,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Other data centers: those that this one follows, and those that follow it. */
+/** Replication from and to other data centers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FederationProperties.class)
 @Import({LinkWatch.class, FederationReport.class})
 class FederationConfiguration {
-    /** How long a follower's request waits for a change, and so how often each side hears of the other at least. */
+    /** How long a long poll waits for a change, and so the longest silence on a healthy link. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -69,7 +69,7 @@ class FederationConfiguration {
         return new ChangeExport(store, topology, () -> cluster.state().cluster(), reauthorization, contacts, PATIENCE);
     }
 
-    /** Without settings, too, two jobs run: the leader removes what earlier settings have left in the store. */
+    /** Two jobs run even without settings: the leader removes what earlier settings left in the store. */
     @Bean
     JobList federationJobs(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
             LastContacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
@@ -96,7 +96,7 @@ class FederationConfiguration {
             jobs.add(Job.loop("federation-link-" + source.name(), PAUSE, link::round).leaderOnly().onlyIf(canWrite));
             for (NamespaceName namespace : source.configs().keySet()) {
                 Promotion promotion = new Promotion(store, sets, audit, clock, source, namespace);
-                // Always with a pause: a burst of publications makes one new number of the change set, not many.
+                // Always pauses, so that a burst of publications updates the change set once.
                 jobs.add(Job.loop("federation-promotion-" + source.name() + "/" + namespace, PAUSE, () -> {
                     promotion.round();
                     return false;
@@ -106,7 +106,7 @@ class FederationConfiguration {
         return new JobList(jobs);
     }
 
-    /** @param timeout leaves the time to try a second address before the link counts as broken */
+    /** @param timeout leaves time to try a second address before the link counts as broken */
     private static Remote remote(FederationProperties.Followed other, Duration timeout) {
         Path token = Path.of(other.tokenFile());
         if (!Files.isReadable(token)) {

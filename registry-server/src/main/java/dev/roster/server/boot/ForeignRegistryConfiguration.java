@@ -19,7 +19,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What the protocols share that serve the registry. */
+/** The registry index, shared by the protocols that offer service discovery. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.DNS, Protocol.NACOS})
 class ForeignRegistryConfiguration {
@@ -29,7 +29,7 @@ class ForeignRegistryConfiguration {
     RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed, AtomixReplicator replicator,
             @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
         BooleanSupplier caughtUp = () -> seed.isSettled() && cluster.state().caughtUp();
-        // A virtual thread would keep its carrier from requests during a whole build. These threads end when they are idle.
+        // Platform threads, because building an index would occupy a carrier thread that requests need.
         Executor following = Executors
                 .newCachedThreadPool(Thread.ofPlatform().daemon().name("registry-index-", 0).factory());
         RegistryIndexes indexes = new RegistryIndexes(

@@ -61,7 +61,7 @@ class ForeignStateConfiguration {
         return new EntrySessions(store, consulNamespace, quota, leases, scans, random::nextLong);
     }
 
-    /** A member without the protocol knows no checks, and ends no session because of them. */
+    /** A member without the protocol knows no checks, so it ends no session because of them. */
     @Bean
     Job consulSessionJob(Store store, EntrySessions sessions, Optional<NodeChecks> checks,
             MeterRegistry meters) {

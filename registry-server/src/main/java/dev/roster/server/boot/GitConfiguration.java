@@ -38,7 +38,7 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(GitProperties.class)
 @Import({GitMetrics.class, GitSources.class, GitWebhooks.class})
 class GitConfiguration {
-    /** Less than the console waits for an answer. */
+    /** Less than the console's request timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     @Bean
@@ -47,7 +47,7 @@ class GitConfiguration {
         Supplier<List<TrustManager>> trust = () -> bundle == null
                 ? List.of()
                 : List.of(bundles.getBundle(bundle).getManagers().getTrustManagers());
-        // A bundle that is not there stops the start, and not the first fetch.
+        // A missing bundle fails the start, not the first fetch.
         var _ = trust.get();
         RemoteRules rules = new RemoteRules(properties.allowedUrls(),
                 new AddressPolicy(List.of(), properties.allowedAddresses())::permits,

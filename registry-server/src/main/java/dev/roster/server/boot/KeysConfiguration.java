@@ -31,10 +31,10 @@ import org.springframework.context.annotation.Import;
 @Import({Keys.class, KeyEdits.class, KeyBrowser.class})
 class KeysConfiguration {
 
-    /** Long ranges that may wait for their turn: some seconds of work. */
+    /** Large range reads that may queue: a few seconds of work. */
     private static final int MAX_WAITING_SCANS = 256;
 
-    /** Leaves half of the processors to everything else. */
+    /** Leaves half of the cores to other work. */
     @Bean(destroyMethod = "shutdown", defaultCandidate = false)
     ExecutorService keyScanExecutor() {
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);

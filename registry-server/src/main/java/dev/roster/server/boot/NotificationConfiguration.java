@@ -18,7 +18,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Notifications by webhook. Without a receiver there is no notifier, and nothing follows the store. */
+/** Webhook notifications. Without a receiver there is no notifier and no job. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(NotificationProperties.class)
 class NotificationConfiguration {

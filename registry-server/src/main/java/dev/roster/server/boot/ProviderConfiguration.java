@@ -38,14 +38,14 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Those who know people and programs that Roster does not, as far as they are set. */
+/** The configured external identity providers. */
 @Configuration(proxyBeanMethods = false)
 class ProviderConfiguration {
 
-    /** How often to look whether keys are old. */
+    /** How often to check whether the signing keys need a refresh. */
     private static final Duration LOOK = Duration.ofSeconds(30);
 
-    /** An identity provider. */
+    /** OpenID Connect. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty("roster.security.oidc.issuer")
     static class Oidc {
@@ -68,7 +68,7 @@ class ProviderConfiguration {
         }
     }
 
-    /** A cluster of Kubernetes. */
+    /** Kubernetes service accounts. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty("roster.security.kubernetes.issuer")
     static class Kubernetes {
@@ -91,7 +91,7 @@ class ProviderConfiguration {
         }
     }
 
-    /** Certificates of applications. */
+    /** Client certificates (mTLS). */
     @Configuration(proxyBeanMethods = false)
     @Conditional(HasCertificates.class)
     static class Certificates {
@@ -102,7 +102,7 @@ class ProviderConfiguration {
         }
     }
 
-    /** Tells whether certificates stand for applications. */
+    /** Matches if client certificates are mapped to applications. */
     static final class HasCertificates implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -119,7 +119,7 @@ class ProviderConfiguration {
         return Objects.requireNonNullElse(text, "");
     }
 
-    /** Tells whether a directory is set, in whichever form lists can have. */
+    /** Matches if LDAP URLs are set, in any list syntax. */
     static final class HasDirectory implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -127,7 +127,7 @@ class ProviderConfiguration {
         }
     }
 
-    /** A directory. */
+    /** LDAP. */
     @Configuration(proxyBeanMethods = false)
     @Conditional(HasDirectory.class)
     static class Ldap {

@@ -16,12 +16,12 @@ import dev.roster.server.store.Store;
 import java.util.Set;
 
 /**
- * Takes an application for what the registry knows of it, if it is registered as it reports: in the same namespace, its name being
- * that of the service and the client that of the instance. As this member's replica shows it.
+ * Looks up a reporting client's health in the local registry replica, taking the application as the service name and
+ * the client as the instance id.
  */
 final class RegisteredHealth implements ClientHealth {
 
-    /** What people have decided says nothing of the instance. */
+    /** A status set by an operator says nothing about the instance's health. */
     private static final Set<StatusSource> BY_PEOPLE = Set.of(StatusSource.OVERRIDDEN, StatusSource.MAINTENANCE);
 
     private final Store store;

@@ -10,10 +10,7 @@ import dev.roster.server.store.Store;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * Takes from the registry with which Spring Boot applications run: our starter tells it in the metadata of the instances. As this
- * member's replica shows it.
- */
+/** Reads applications' Spring Boot versions from the instance metadata that the starter registers. */
 final class RegisteredVersions implements ApplicationVersions {
     private static final String METADATA = "spring-boot.version";
 

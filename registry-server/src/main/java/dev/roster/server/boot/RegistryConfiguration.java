@@ -36,7 +36,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The registry: services, instances, their health, and who follows them. */
+/** The registry: services, instances, their health and their subscribers. */
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceDefinitions.class, InstanceStates.class, SubscriberCounts.class, HealthSurvey.class, Dependencies.class,
         OperatorActions.class, HostMaintenances.class, Discovery.class, LoadBalancing.class, ExpiryNotice.class,
@@ -117,7 +117,7 @@ class RegistryConfiguration {
         return Job.every("empty-services", Duration.ofSeconds(10), services::sweep);
     }
 
-    /** Counts as often as metrics are usually asked for. */
+    /** Counts at the usual scrape interval. */
     @Bean
     Job censusJob(RegistryCounts census) {
         return Job.every("registry-counts", Duration.ofSeconds(15), census::count);

@@ -18,9 +18,9 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 
 /**
- * The server. Its settings come from {@code roster.yaml} (in the working directory or its folder {@code config}), the
- * environment and the command line. The file is not called {@code application.yaml} so that a server that a test starts
- * within an application never mixes its settings with those of the application.
+ * The server. Its settings come from {@code roster.yaml} (in the working directory or its {@code config} folder), the
+ * environment and the command line. The file is not {@code application.yaml}, so that a server embedded in an
+ * application's test never reads the application's settings.
  */
 @SpringBootApplication(scanBasePackages = {"dev.roster.server.boot", "dev.roster.server.web",
         "dev.roster.server.api"}, exclude = UserDetailsServiceAutoConfiguration.class, proxyBeanMethods = false)
@@ -28,10 +28,10 @@ import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoCon
         KubernetesProperties.class, LdapProperties.class, CertificateProperties.class, ProtocolProperties.class})
 public class RosterServer {
 
-    /** Runs the server until it is stopped, or a command of {@link OperatorCommand} if the first argument is its name. */
+    /** Runs the server, or the {@link OperatorCommand} or agent that the first argument names. */
     public static void main(String[] args) {
         if (OperatorCommand.isNamedBy(args)) {
-            // What it has to say it prints; the engine would tell what servers tell.
+            // Commands print their own output, so the Raft engine's log is suppressed.
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
             System.exit(new OperatorCommand(System.out, System.err, ProtectedMode::check).run(args));
         }
@@ -44,7 +44,7 @@ public class RosterServer {
         StartupMemoryTrim.dropSoon();
     }
 
-    /** Returns the server, ready to be run with further settings by whoever embeds it. */
+    /** Returns a builder for programs that embed the server and add settings. */
     public static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(RosterServer.class).properties("spring.config.name=roster");
     }

@@ -34,12 +34,12 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Backups that the cluster takes and keeps by itself. Without a place for them there is nothing but their metrics. */
+/** Scheduled backups. Without a destination only their metrics exist. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
 class ScheduledBackupConfiguration {
 
-    /** What stays free on the disk of a member, beside room for a snapshot: twice what it needs to take new data. */
+    /** Disk space kept free besides room for a snapshot: twice what a member needs to accept new data. */
     private static final long RESERVE_BYTES = 256L << 20;
 
     @Bean
@@ -80,7 +80,7 @@ class ScheduledBackupConfiguration {
         }
     }
 
-    /** A member does not back up the empty store that it is about to restore into, and does not wait for a storage to stop. */
+    /** Never backs up the empty store before a restore. A shutdown does not wait for the backup storage. */
     @Bean
     @Conditional(HasPlace.class)
     Job backupJob(BackupScheduler keeper, RestoreSeed seed) {
@@ -88,7 +88,7 @@ class ScheduledBackupConfiguration {
                 .shutdown(Job.Shutdown.ABANDON);
     }
 
-    /** Holds if {@code roster.backup.to} says something. */
+    /** Matches if {@code roster.backup.to} is set. */
     static final class HasPlace implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

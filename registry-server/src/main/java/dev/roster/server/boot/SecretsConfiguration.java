@@ -21,11 +21,11 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Secrets of configuration. Whoever embeds the server keeps master keys elsewhere by a bean {@link KeyWrapping}. */
+/** Secrets in configuration. An embedding program can keep master keys elsewhere with a {@link KeyWrapping} bean. */
 @Configuration(proxyBeanMethods = false)
 class SecretsConfiguration {
 
-    /** The wrapping that is used, which is not a bean: a bean of this type is one that somebody has added. */
+    /** Holds the wrapping in use, so that a {@link KeyWrapping} bean is always one that an embedding program added. */
     record Wrapping(KeyWrapping keys) {}
 
     @Bean

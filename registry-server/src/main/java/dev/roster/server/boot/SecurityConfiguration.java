@@ -83,7 +83,7 @@ class SecurityConfiguration {
         return api.chain(http, authenticator);
     }
 
-    /** The request is observed as a whole; what each filter takes of it costs more than some of the requests. */
+    /** Requests are observed as a whole; observing each filter costs more than some requests do. */
     @Bean
     SecurityObservationSettings securityObservations() {
         return SecurityObservationSettings.noObservations();
@@ -99,7 +99,7 @@ class SecurityConfiguration {
     @ConditionalOnProperty(name = "roster.security.enabled", havingValue = "true", matchIfMissing = true)
     static class Secured {
 
-        /** Half of the processors check passwords at most, so that the rest of the server goes on. */
+        /** At most half of the cores hash passwords, so that other requests are still served. */
         @Bean
         Authenticator authenticator(Store store, CallerResolver callers, PasswordHasher hasher, AuditLog audit,
                 SecureRandom random, InstantSource clock, FirstAdminTask firstAdmin, List<Provider> providers,
@@ -141,7 +141,7 @@ class SecurityConfiguration {
         }
     }
 
-    /** Without. */
+    /** With security switched off. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty(name = "roster.security.enabled", havingValue = "false")
     static class Open {
@@ -157,8 +157,8 @@ class SecurityConfiguration {
         }
 
         /**
-         * Loopback keeps other machines out, but not the browser on this one: a foreign page could have its name point here
-         * and use the API as its own. So only requests that name this machine are served.
+         * Serves only requests whose host is this machine. Listening on loopback does not stop DNS rebinding, by which
+         * a foreign page in a local browser could use the API.
          */
         @Bean
         HttpFirewall localNamesOnly() {

@@ -32,12 +32,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/** What all parts share: time, randomness, the checks before the start and the report after it; and the console. */
+/** The clock, randomness, start checks, start report, health indicators and the console. */
 @Configuration(proxyBeanMethods = false)
 @Import(ConsoleConfiguration.class)
 class ServerConfiguration {
 
-    /** Before any other bean is made, so that a refused server has opened nothing. */
+    /** Runs before any other bean is created, so that a rejected start has opened nothing. */
     @Bean
     static BeanFactoryPostProcessor protectedMode(Environment environment) {
         return _ -> ProtectedMode.check(environment);

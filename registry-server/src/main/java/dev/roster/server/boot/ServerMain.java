@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-/** Where the server's jar starts. This class alone is compiled for Java 17, so that it can tell an old Java which one is needed. */
+/** The jar's entry point. Only this class is compiled for Java 17, so that an old JVM reports the version needed. */
 public final class ServerMain {
 
     private static final int REQUIRED_JAVA = 25;

@@ -4,7 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says why the server does not start, and how to fix it, instead of a stack trace. */
+/** Reports why the server does not start, and the fix, instead of a stack trace. */
 final class StartRefusedFailureAnalyzer extends AbstractFailureAnalyzer<StartRefusedException> {
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, StartRefusedException cause) {

@@ -66,7 +66,7 @@ import org.springframework.context.event.ContextClosedEvent;
 class StoreConfiguration {
     private static final Logger log = LoggerFactory.getLogger(StoreConfiguration.class);
 
-    /** After that long the others would have elected a leader by themselves. */
+    /** By then the others would have elected a leader anyway. */
     private static final Duration HAND_OVER = Duration.ofSeconds(3);
 
     @Bean
@@ -78,7 +78,7 @@ class StoreConfiguration {
         return data;
     }
 
-    /** Calls listeners of watches, and does what a member has to do by itself, each of which may take its time. */
+    /** Runs watch listeners and the member's own asynchronous work, which may block. */
     @Bean(destroyMethod = "shutdown")
     ExecutorService watchExecutor() {
         ThreadFactory threads = Thread.ofVirtual().name("watch-", 0).factory();
@@ -124,7 +124,7 @@ class StoreConfiguration {
         }
     }
 
-    /** Heartbeats come by HTTP, which is open long after the store at the start, and closed long before it at the end. */
+    /** Heartbeats arrive by HTTP, which opens long after the store and closes long before it. */
     @Bean
     ApplicationListener<ApplicationReadyEvent> servingListener(AtomixReplicator replicator) {
         return _ -> replicator.serve();
@@ -140,7 +140,7 @@ class StoreConfiguration {
         };
     }
 
-    /** Spares the others the time that it takes to miss a leader and elect one. Whatever comes of it, this member stops. */
+    /** Saves the others an election timeout. This member stops whether or not it succeeds. */
     private static void handOver(AtomixReplicator replicator) {
         boolean leads = replicator.member().equals(replicator.leader().orElse(null));
         if (leads && replicator.resign().exceptionally(_ -> false)

@@ -25,7 +25,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Traces of publications. Without an endpoint none of these beans is there, and neither the store nor Jetty's handlers are wrapped. */
+/** Traces of publications. Without an endpoint these beans are absent, and neither store nor Jetty is wrapped. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TracingProperties.class)
 class TracingConfiguration {
@@ -73,7 +73,7 @@ class TracingConfiguration {
         return Job.every("tracing", ROUND, tracing::round).atStop(tracing::stop);
     }
 
-    /** While the file is being replaced, or is wrong, the last good headers hold. */
+    /** Keeps the last valid headers while the file is invalid or being replaced. */
     private static Supplier<Map<String, String>> headers(TracingProperties properties) {
         AtomicReference<Map<String, String>> good = new AtomicReference<>(properties.readHeaders());
         return () -> good.updateAndGet(last -> {

@@ -6,7 +6,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
-/** Names misspelled settings. It goes before Spring Boot's own, which would print their values, and one may be a secret. */
+/** Names misspelled settings. It precedes Spring Boot's analyzer, which would print values that may be secret. */
 @Order(0)
 final class UnknownSettingFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConfigurationPropertiesException> {
     @Override

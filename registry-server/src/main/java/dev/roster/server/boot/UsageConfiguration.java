@@ -12,7 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What members tell one another of their use. The numbers are those of the metrics, so the console and alerts agree. */
+/** The usage that members report to each other. It is read from the metrics, so the console and alerts agree. */
 @Configuration(proxyBeanMethods = false)
 class UsageConfiguration {
 
@@ -27,7 +27,7 @@ class UsageConfiguration {
                 gauge(meters, "roster.store.disk.usable"), !replicator.hasRoom()));
     }
 
-    /** Returns 0 for a metric that is switched off, or not there yet. */
+    /** Returns 0 for a metric that is disabled or not yet registered. */
     private static long gauge(MeterRegistry meters, String name) {
         Gauge gauge = meters.find(name).gauge();
         return gauge == null ? 0 : (long) gauge.value();

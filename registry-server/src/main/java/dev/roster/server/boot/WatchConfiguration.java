@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The stream of changes, and what it is bounded by. */
+/** Reads across features: the change stream and its limits, search and overviews. */
 @Configuration(proxyBeanMethods = false)
 @Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class})
 class WatchConfiguration {
@@ -34,7 +34,7 @@ class WatchConfiguration {
                 watch.maxSnapshotSize().toBytes(), watch.progressInterval(), watch.maxSpread(), watch.maxLifetime());
     }
 
-    /** Reminds all watches of their progress, and lets out what they hold; neither waits, so one thread is enough. */
+    /** Sends progress events and releases held changes. Neither blocks, so one thread is enough. */
     @Bean(destroyMethod = "shutdownNow")
     ScheduledExecutorService watchTicker() {
         return Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("watch-ticker").factory());

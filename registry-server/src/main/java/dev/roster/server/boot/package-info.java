@@ -1,7 +1,6 @@
 /**
- * Composition root: the main class, and the only {@code @Configuration} classes. It reads {@code settings},
- * connects the features with the store, the edges and Spring Boot, checks before anything listens that nothing is left open
- * by oversight, and says where everything is once the server runs. Nothing imports it.
+ * The composition root: the main class, and the configurations that connect the features with the settings, the store
+ * and Spring Boot. Protocols have their own configurations. No other package imports it.
  */
 @NullMarked
 package dev.roster.server.boot;

@@ -10,15 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps whoever replaces members one after another from taking the majority away. Kubernetes looks at the readiness of the member
- * that it has just replaced, and at no other, before it removes the next one. So a member that comes back in another revision of
- * the deployment takes part at once, but is ready only when the cluster can spare one more member. Restarts within a revision, and
- * members that have never run, are ready without that. No member is ready before it has its vote: those that are replaced after it
- * need that for their majority.
+ * Keeps a rolling upgrade from losing the quorum. Before Kubernetes removes the next member, it checks only the
+ * readiness of the one it has just replaced. So a member that returns in a new revision of the deployment takes part at
+ * once, but is ready only when the cluster can spare another member. That does not apply to restarts within a revision
+ * or to new members. No member is ready before it is a voter: those replaced after it need its vote.
  */
 public final class DeployedRevision {
 
-    /** Holds the revision in which this member was ready last. */
+    /** Holds the revision in which this member was last ready. */
     static final String FILE = "deployed-revision";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeployedRevision.class);
@@ -28,10 +27,7 @@ public final class DeployedRevision {
     private volatile boolean waits;
     private volatile boolean kept;
 
-    /**
-     * @param data as it was before this start
-     * @param revision null if nobody said one
-     */
+    /** @param revision null if none is configured */
     public DeployedRevision(DataDirectory data, @Nullable String revision) {
         this.file = data.path().resolve(FILE);
         this.revision = revision;
@@ -48,11 +44,7 @@ public final class DeployedRevision {
         }
     }
 
-    /**
-     * Tells whether a member that could serve may also count as ready.
-     *
-     * @param state of a member that has caught up with a leader
-     */
+    /** Returns whether a member that has caught up with a leader may count as ready. */
     boolean admits(ClusterState state) {
         if (revision != null
                 && state.members().stream().anyMatch(one -> one.id().equals(state.member()) && !one.voter())) {

@@ -4,8 +4,8 @@ import java.security.Security;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the JVM's DNS caches, unless the operator has set them. By default it keeps an address for 30 s and the
- * absence of one for 10 s, and a member that comes back at a new address would be unreachable for that long.
+ * Shortens the JVM's DNS caches unless the operator has set them. By default an address is cached for 30 s and a failed
+ * lookup for 10 s, and a member that returns at a new address would be unreachable for that long.
  */
 public final class DnsCache {
 
@@ -19,7 +19,7 @@ public final class DnsCache {
         shorten("networkaddress.cache.negative.ttl", "10", "sun.net.inetaddr.negative.ttl");
     }
 
-    /** The JVM prefers the security property, even where it only has the value that the JDK ships with. */
+    /** The JVM prefers the security property, even if it has only the JDK's default value. */
     private static void shorten(String securityProperty, @Nullable String shipped, String systemProperty) {
         String value = Security.getProperty(securityProperty);
         if (value == null || value.equals(shipped)) {

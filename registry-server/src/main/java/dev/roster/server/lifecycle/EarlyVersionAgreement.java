@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the members agree on the data version of origins as soon as they can. That takes all of them. Left to the first registration, it
- * would fail while one is away, and some clients never register a second time. To be run again and again by one thread.
+ * Has the members agree early on the data version that foreign registrations need. The agreement needs all members, so
+ * at the first registration it could fail, and some clients never register again. Not thread-safe.
  */
 public final class EarlyVersionAgreement implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(EarlyVersionAgreement.class);

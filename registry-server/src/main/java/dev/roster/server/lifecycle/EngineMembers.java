@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes of the members by the engine, as the cluster's port. */
+/** Changes the membership through the Raft engine. A reachable member is asked to leave gracefully. */
 public final class EngineMembers implements Members {
     private static final Logger log = LoggerFactory.getLogger(EngineMembers.class);
 
-    /** Longer than a member takes that leaves: its notice, and what is left to answer. */
+    /** Longer than a graceful leave takes, including its notice and its last requests. */
     private static final Duration LEAVING = Duration.ofSeconds(40);
 
     private final AtomixReplicator engine;
@@ -44,7 +44,7 @@ public final class EngineMembers implements Members {
     @Override
     public void remove(String member) {
         if (!canLeave(member)) {
-            // It is dead, or needed: the leader says which.
+            // It is down, or needed for the quorum: the leader decides.
             make(member, MembershipChange.Remove::new);
         } else if (member.equals(engine.member())) {
             departure.begin();
@@ -53,7 +53,7 @@ public final class EngineMembers implements Members {
         }
     }
 
-    /** Tells whether a member answers, and the others are a majority without it. */
+    /** Returns whether a member is reachable and the others have a quorum without it. */
     private boolean canLeave(String member) {
         List<MemberStatus> members = engine.members();
         List<MemberStatus> left = members.stream().filter(other -> other.voter() && !other.id().equals(member))

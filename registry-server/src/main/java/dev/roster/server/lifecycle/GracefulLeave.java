@@ -6,18 +6,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes this member out of the cluster so that nobody misses it: another one leads first, balancers are told, streams and
- * connections end as at every stop, and what was begun is answered by a member that still is one. Only then is it taken out, and
- * the process ends. When that is refused, the member serves again.
- *
- * <p>May be used by any thread.
+ * Removes this member from the cluster without failing requests. It hands over leadership, reports not ready, drains
+ * streams and requests, and only then is removed and exits. If the removal is rejected, it serves again. Thread-safe.
  */
 public final class GracefulLeave {
 
-    /** Under which another member asks this one to leave; the answer is empty when it has, else why it stays. */
+    /** The subject of a request to leave. The response is empty on success, otherwise the reason for staying. */
     public static final String SUBJECT = "member/leave";
 
-    /** For balancers, which ask every few seconds whether a member is ready. */
+    /** Time for load balancers to notice that the member is not ready. */
     static final Duration NOTICE = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger("roster.stop");
@@ -26,30 +23,26 @@ public final class GracefulLeave {
     private final Service service;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    /** The part that this member has in the cluster. */
+    /** This member's membership in the cluster. */
     public interface Seat {
 
-        /** Has another member lead if this one does; tells whether it does not lead then. */
+        /** Hands over leadership, if any; returns whether this member is now not the leader. */
         boolean resign();
 
-        /**
-         * Has this member taken out.
-         *
-         * @return why that can't be, empty when it is done
-         */
+        /** Removes this member; returns the reason if that is rejected, otherwise an empty string. */
         String giveUp();
     }
 
-    /** What this member does for its callers. */
+    /** This member's service to clients. */
     public interface Service {
 
-        /** Says that it is not ready, and goes on for a while. */
+        /** Reports not ready, and keeps serving for the given time. */
         void giveNotice(Duration notice);
 
-        /** Takes nothing new, and returns when all that was begun is answered. */
+        /** Rejects new requests, and returns when those in progress have finished. */
         void cease();
 
-        /** Begins again. */
+        /** Serves again. */
         void resume();
 
         /** Ends the process, soon after this returns. */
@@ -61,23 +54,19 @@ public final class GracefulLeave {
         this.service = service;
     }
 
-    /** Tells whether this member is leaving. */
+    /** Returns whether this member is leaving. */
     public boolean isUnderWay() {
         return underWay.get();
     }
 
-    /** Leaves, on a thread of its own: whoever asks is to be answered before. */
+    /** Leaves on another thread, because draining waits for the request that asked for it. */
     void begin() {
         if (underWay.compareAndSet(false, true)) {
             Thread.ofPlatform().name("departure").start(this::goThrough);
         }
     }
 
-    /**
-     * Leaves.
-     *
-     * @return why this member stays, empty when it is out
-     */
+    /** Leaves; returns the reason if this member stays, otherwise an empty string. */
     public String leave() {
         if (!underWay.compareAndSet(false, true)) {
             return "it is leaving already";
@@ -90,7 +79,7 @@ public final class GracefulLeave {
         try {
             refusal = tryToLeave();
         } catch (RuntimeException e) {
-            // Whatever it was: a member that neither serves nor leaves helps nobody.
+            // After any failure the member must serve again.
             log.error("This member could not leave the cluster", e);
         }
         if (refusal.isEmpty()) {

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the process at once, without shutdown hooks: whatever they would still write or answer could be wrong. Exit status
- * {@value #EXIT_STATUS}, so that a supervisor can tell it from other ends.
+ * Halts the process without shutdown hooks, which could write or serve wrong data. The exit status {@value
+ * #EXIT_STATUS} lets a supervisor recognize it.
  */
 public final class HaltOnFatal implements FatalHandler {
     static final int EXIT_STATUS = 70;

@@ -19,10 +19,9 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Completes Spring Boot's logs in JSON, and does nothing without them. Every line names the member. What would pass the format by is
- * logged as well: a file of settings that cannot be read, and an exception that ends a thread.
- *
- * <p>It sets the JVM's handler of uncaught exceptions, so it is not for a server that another program embeds.
+ * Extends Spring Boot's JSON logging, if that is enabled: every line names the member, and unreadable settings files
+ * and uncaught exceptions are logged as JSON too. It sets the JVM's default exception handler, so it is not for an
+ * embedded server.
  */
 public final class JsonLogs implements ApplicationListener<ApplicationEvent>, Ordered {
 
@@ -31,7 +30,7 @@ public final class JsonLogs implements ApplicationListener<ApplicationEvent>, Or
 
     private boolean settingsRead;
 
-    /** When the files of settings have been read, and before logging is set up. */
+    /** After the settings files are read, and before logging is set up. */
     @Override
     public int getOrder() {
         return LoggingApplicationListener.DEFAULT_ORDER - 1;
@@ -73,7 +72,7 @@ public final class JsonLogs implements ApplicationListener<ApplicationEvent>, Or
         }
     }
 
-    /** Spring Boot sets logging up after it has read the files, and would tell in plain text why it could not. */
+    /** Spring Boot sets up logging after it has read the files, so it would report that failure in plain text. */
     private static void setUpWithoutFiles(String[] arguments) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(arguments));

@@ -8,10 +8,10 @@ import dev.roster.server.store.raft.MembershipRefusedException;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import java.time.Duration;
 
-/** The part that this member has in the cluster, by the engine. */
+/** Hands over leadership and removes this member through the Raft engine. */
 public final class LocalMembership implements GracefulLeave.Seat {
 
-    /** Another change may be under way, or a leader be new. */
+    /** Another membership change or an election may be in progress. */
     private static final int ATTEMPTS = 20;
 
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -36,7 +36,7 @@ public final class LocalMembership implements GracefulLeave.Seat {
                 return "";
             } catch (MembershipRefusedException e) {
                 if (e.reason() == Reason.UNKNOWN_MEMBER) {
-                    // An attempt before was made, though nobody said so in time.
+                    // An earlier attempt succeeded, but its response was lost.
                     return "";
                 }
                 refusal = String.valueOf(e.getMessage());

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the audit log who has come or gone, since members that join by themselves, and {@code shrink}, pass no edge. The leader tells what it
- * sees, so a change at the very moment at which it dies is not told. Used by one thread.
+ * Audits membership changes that pass through no API: members that join by themselves, and {@code shrink}. The leader
+ * records what it observes, so a change just as it fails is missed. Not thread-safe.
  */
 public final class MemberChangeAudit {
 
@@ -27,7 +27,7 @@ public final class MemberChangeAudit {
         this.audit = audit;
     }
 
-    /** Looks at the state of a member that has caught up. */
+    /** Compares the state of a member that has caught up with the previous one. */
     public void look(ClusterState state) {
         Map<String, String> before = seen;
         Map<String, String> now = state.members().stream()

@@ -14,21 +14,22 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Lets a removed member come back on the volume that it has left behind. Kubernetes starts it again in the same pod until the pod is taken
- * away, and there it has to stay out. Another pod of its name means that it is wanted again: there it sets its data aside, and so joins as
- * a new member.
+ * Lets a removed member rejoin on its old volume. Kubernetes restarts it in the same pod until the pod is deleted, and
+ * there it must stay out. A new pod with its name means that it is wanted again: it sets its data aside and joins as a
+ * new member.
  *
- * <p>The notes are not synced. A member that lacks one is told by the others that it was removed, and begins anew one start later.
+ * <p>The marker files are not synced. A member that lacks one learns of its removal from the others, and rejoins one
+ * start later.
  */
 public final class MemberRejoin {
 
-    /** Holds the pod in which this member took part last. */
+    /** Holds the pod in which this member last took part. */
     static final String POD = "member-in-pod";
 
-    /** Is there when this member knows that it was removed. */
+    /** Exists if this member knows that it was removed. */
     static final String REMOVED = "member-removed";
 
-    /** What it had when it was removed last. */
+    /** The Raft data from before the last removal. */
     static final String SET_ASIDE = "raft-before-removal";
 
     private static final Logger log = LoggerFactory.getLogger(MemberRejoin.class);
@@ -43,9 +44,9 @@ public final class MemberRejoin {
     }
 
     /**
-     * Makes the data directory ready for the engine.
+     * Prepares the data directory for the Raft engine.
      *
-     * @param pod null where members do not come back by themselves; nothing is read or written then
+     * @param pod null if members do not rejoin automatically; no file is read or written then
      * @throws StartRefusedException if this member was removed in this pod
      */
     public static MemberRejoin open(Path data, @Nullable String pod) {
@@ -77,7 +78,7 @@ public final class MemberRejoin {
                 data.resolve(SET_ASIDE));
     }
 
-    /** Notes that this member takes part in this pod; may be called often. */
+    /** Records that this member takes part in this pod. Idempotent. */
     public void takesPart() {
         if (!noted && pod != null) {
             noted = true;
@@ -85,7 +86,7 @@ public final class MemberRejoin {
         }
     }
 
-    /** Returns a handler that notes a removal of which this member hears from others. */
+    /** Returns a handler that records a removal reported by other members. */
     public FatalHandler noting(FatalHandler fatal) {
         return (message, cause) -> {
             if (cause instanceof OutsiderException outsider && outsider.wasRemoved()) {
@@ -95,7 +96,7 @@ public final class MemberRejoin {
         };
     }
 
-    /** Returns a seat that notes when it is given up. */
+    /** Returns a seat that records this member's own removal. */
     public GracefulLeave.Seat noting(GracefulLeave.Seat seat) {
         return new GracefulLeave.Seat() {
             @Override

@@ -19,15 +19,15 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Checks, before anything listens, that whoever can reach this server has to show who they are: without credentials it
- * listens on loopback only, and for other members beyond loopback only with TLS. There is no property to switch this off.
+ * Checks before any port opens that the server is not exposed: without authentication it listens only on loopback, and
+ * the member port needs TLS beyond loopback. No property disables this.
  */
 public final class ProtectedMode {
     private static final Logger log = LoggerFactory.getLogger(ProtectedMode.class);
 
     private ProtectedMode() {}
 
-    /** Refuses settings that leave something open, and a cluster that cannot work. */
+    /** Rejects insecure settings, and cluster settings that cannot work. */
     public static void check(Environment environment) {
         RosterProperties properties = Binder.get(environment).bindOrCreate("roster", RosterProperties.class);
         checkListener(environment, properties.security().enabled());
@@ -36,7 +36,7 @@ public final class ProtectedMode {
         ProviderSettings.check(environment, properties.security().enabled());
     }
 
-    /** Tells whether clients reach this server by TLS. */
+    /** Returns whether clients reach this server by TLS. */
     public static boolean hasTls(Environment environment) {
         return environment.getProperty("server.ssl.enabled", Boolean.class, true)
                 && Stream.of("server.ssl.bundle", "server.ssl.certificate", "server.ssl.key-store")
@@ -72,7 +72,7 @@ public final class ProtectedMode {
         }
     }
 
-    /** Their ports are on the address of the server, so only callers without credentials are left to look at. */
+    /** Protocols listen on the server's address, which is checked already, so only anonymous access is left. */
     private static void checkProtocols(Environment environment) {
         ProtocolProperties protocols = ProtocolProperties.of(environment);
         if (protocols.protocols().isEmpty() || protocols.anonymousRole() == Role.NONE) {

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Opens the ports of foreign protocols after the web server, whose TLS they speak, and stops them before it. */
+/** Opens the protocol ports after the web server, whose certificate they use, and closes them before it. */
 public final class ProtocolPorts implements SmartLifecycle {
 
-    /** For what was begun before a stop. Clients that have vanished never say farewell, and the web server needs its time too. */
+    /** For calls in progress at shutdown. Short, because dead clients never disconnect and the web server is next. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final int MAX_PORT = 65_535;
@@ -140,7 +140,7 @@ public final class ProtocolPorts implements SmartLifecycle {
         log.info("Clients of {} reach this member at {}", name, ports.url(protocol).orElseThrow());
     }
 
-    /** The ports first, so that a client whose stream ends does not come back here. */
+    /** Closes the ports first, so that a client whose stream ends reconnects to another member. */
     @Override
     public void stop() {
         running = false;
@@ -158,7 +158,7 @@ public final class ProtocolPorts implements SmartLifecycle {
         return running;
     }
 
-    /** As the web server: a context that a test has paused keeps its ports. */
+    /** Like the web server, keeps its ports while a test context is paused. */
     @Override
     public boolean isPauseable() {
         return false;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** Checks, before anything listens, that what is said of providers can work: otherwise people would find out one by one. */
+/** Validates the identity providers' settings at the start, so that users do not find the errors at sign-in. */
 final class ProviderSettings {
     private static final String OIDC = "roster.security.oidc";
     private static final String KUBERNETES = "roster.security.kubernetes";
@@ -34,7 +34,7 @@ final class ProviderSettings {
         this.environment = environment;
     }
 
-    /** Refuses settings of providers that let nobody in, or the wrong ones. */
+    /** Rejects settings that would admit no user, or the wrong ones. */
     static void check(Environment environment, boolean secured) {
         ProviderSettings settings = new ProviderSettings(environment);
         Binder binder = Binder.get(environment);
@@ -116,7 +116,7 @@ final class ProviderSettings {
         }
     }
 
-    /** Returns where a provider is, null if there is none; then nothing else may be said of it. */
+    /** Returns the issuer, or null if there is none; its other settings are then rejected. */
     private @Nullable URI issuer(String prefix, @Nullable URI issuer, boolean secured) {
         if (issuer == null) {
             List.of("audience", "groups", "applications", "keys-uri").forEach(further -> {

@@ -7,12 +7,12 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * What this member is good for at this moment, as probes ask for it. {@code roster.yaml} says which of these answers each
- * of them gets, docs/operating/cluster.md what they mean to balancers.
+ * This member's health indicators. {@code roster.yaml} assigns them to probes, and docs/operating/cluster.md explains
+ * them.
  */
 public final class Readiness {
 
-    /** Reads are answered, new data is refused. As part of all health it says nothing; the probe for writers fails by it. */
+    /** Serves reads and rejects new data. It fails only the probe for writers, not the overall health. */
     static final Status READ_ONLY = new Status("READ_ONLY");
 
     private final ClusterView cluster;
@@ -27,13 +27,13 @@ public final class Readiness {
         this.room = room;
     }
 
-    /** Up with data that may be old: it was complete once since the start, and there is somebody who can sign in. */
+    /** Up once the member has caught up and an admin exists, even if its data is stale now. */
     public Health reads() {
         ClusterState state = cluster.state();
         return health(state.caughtUp() && isAdmitted(state));
     }
 
-    /** Up with data that is not old, unless requests had better go to others. */
+    /** Up while the data is current, unless a full disk makes other members the better choice. */
     public Health cluster() {
         ClusterState state = cluster.state();
         return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers());
@@ -44,7 +44,7 @@ public final class Readiness {
         return room.hasRoom() ? Health.up().build() : Health.status(READ_ONLY).build();
     }
 
-    /** An upgrade may go on with the next member. */
+    /** Whether a rolling upgrade may continue with the next member. */
     private boolean isAdmitted(ClusterState state) {
         return hasAdmin.getAsBoolean() && deployed.admits(state);
     }

@@ -6,12 +6,9 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/**
- * What this member does for its callers, as Spring starts and stops it: streams first, then the web server, which waits for its
- * requests. The store goes on meanwhile.
- */
+/** Drains and resumes the server through Spring's lifecycle: streams first, then the web server. The store runs on. */
 public final class ServedContext implements GracefulLeave.Service {
-    /** Long enough for a busy writer to be refused once, and to turn to another member. */
+    /** Long enough for a busy writer to be rejected once and switch to another member. */
     private static final Duration TURNING_AWAY = Duration.ofSeconds(1);
 
     private final ConfigurableApplicationContext context;
@@ -48,7 +45,7 @@ public final class ServedContext implements GracefulLeave.Service {
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
     }
 
-    /** By the hook that closes the context at every stop. */
+    /** The shutdown hook closes the context. */
     @Override
     public void end() {
         Thread.ofPlatform().name("departure-end").start(() -> System.exit(0));

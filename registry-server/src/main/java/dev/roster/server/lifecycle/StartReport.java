@@ -6,10 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Says, in one block and once, where the server listens, where its data is, and how to sign in: as soon as it listens and
- * it is known who the first admin is. May be used by any thread.
- */
+/** Logs the URL, data directory and sign-in once the server listens and the first admin is known. Thread-safe. */
 public final class StartReport {
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
@@ -22,7 +19,7 @@ public final class StartReport {
         this.data = data;
     }
 
-    /** Notes that the server listens. */
+    /** Records that the server listens. */
     public synchronized void listening(String atUrl) {
         url = atUrl;
         if (signIn == null) {
@@ -31,7 +28,7 @@ public final class StartReport {
         print();
     }
 
-    /** Notes who the first admin is. */
+    /** Records how the first admin signs in. */
     synchronized void settled(Settled settled) {
         signIn = switch (settled) {
             case Settled.Created created -> "admin, password " + created.password()
@@ -43,7 +40,7 @@ public final class StartReport {
         print();
     }
 
-    /** Notes that security is switched off. */
+    /** Records that security is switched off. */
     public synchronized void open() {
         signIn = "not needed: security is off, everybody on this machine is an admin";
         print();

@@ -11,17 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives back, once, the memory that the start has taken: a third of what an idle server would keep. Left to itself the JVM keeps
- * it until a load makes it collect, which may be never.
+ * Returns the memory used by the start to the system, once: a third of an idle server's footprint. The JVM would keep
+ * it until load causes a collection, which may never happen.
  */
 public final class StartupMemoryTrim {
-    /** By then the compilers are done with the start, and have freed their own memory. */
+    /** By then the JIT compilers have finished with the start and freed their memory. */
     private static final Duration AFTER_START = Duration.ofSeconds(5);
 
-    /** A full collection stops the member. With more in the heap, that would take longer than a tenth of a second or two. */
+    /** With more in the heap, the full collection would pause the member for over 100 to 200 ms. */
     private static final long MAX_USED_BYTES = 200L * 1024 * 1024;
 
-    /** How much of the heap is left free, in per cent. The minimum comes first: it must never be above the maximum. */
+    /** Free heap in percent. The minimum comes first, because it must never exceed the maximum. */
     private static final List<String> FREE_RATIOS = List.of("MinHeapFreeRatio", "MaxHeapFreeRatio");
     private static final String TIGHT = "20";
 
@@ -29,7 +29,7 @@ public final class StartupMemoryTrim {
 
     private StartupMemoryTrim() {}
 
-    /** Does so in a moment, on a thread of its own. For a server that has the JVM to itself. */
+    /** Trims shortly, on another thread. Only for a server that has the JVM to itself. */
     public static void dropSoon() {
         Thread.ofPlatform().daemon().name("start-garbage").start(() -> {
             try {
@@ -45,7 +45,7 @@ public final class StartupMemoryTrim {
         });
     }
 
-    /** The serial collector of small containers begins with a small heap, and gives back slowly. */
+    /** The serial collector of small containers starts with a small heap and shrinks it slowly. */
     private static boolean isWorthIt() {
         Runtime heap = Runtime.getRuntime();
         return Boolean.parseBoolean(jvm().getVMOption("UseG1GC").getValue())
@@ -56,7 +56,7 @@ public final class StartupMemoryTrim {
         return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     }
 
-    /** Collects, shrinks the heap and trims the native one. Afterwards the heap grows and shrinks as it did before. */
+    /** Collects, shrinks the Java heap and trims the native heap, then restores the heap ratios. */
     static void drop() throws JMException {
         HotSpotDiagnosticMXBean jvm = jvm();
         List<VMOption> usual = FREE_RATIOS.stream().map(jvm::getVMOption).toList();

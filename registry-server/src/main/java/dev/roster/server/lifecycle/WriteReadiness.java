@@ -12,11 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this member takes new data, and if not, whether requests had better go to others. They had if a majority takes new data
- * without it: then there is somebody to write to, and enough are left to read from. When the disks of all fill up together, as those of
- * equals do, all stay, so that reads go on.
+ * Reports not ready when the disk is full, unless that would leave no writable majority. If all disks fill up together,
+ * all members stay ready, so that reads continue.
  *
- * <p>Others are only asked while this member has no room. {@link #look} may be called by one thread, all else by any.
+ * <p>Other members are asked only while this disk is full. Thread-safe, but calls of {@link #look} must not overlap.
  */
 public final class WriteReadiness {
     private static final Logger log = LoggerFactory.getLogger(WriteReadiness.class);
@@ -34,22 +33,22 @@ public final class WriteReadiness {
         this.hasRoom = hasRoom;
     }
 
-    /** Begins to answer the others. */
+    /** Starts responding to the other members. */
     public void open() {
         peers.answer(SUBJECT, _ -> new byte[]{(byte) (hasRoom() && cluster.state().isReady() ? 1 : 0)});
     }
 
-    /** Tells whether there is room for new data. */
+    /** Returns whether the disk has room for new data. */
     public boolean hasRoom() {
         return hasRoom.getAsBoolean();
     }
 
-    /** Tells whether requests had better go to others. */
+    /** Returns whether the disk is full and a majority accepts writes without this member. */
     boolean isLeftToOthers() {
         return leftToOthers && !hasRoom();
     }
 
-    /** Asks the others, if need be. */
+    /** Asks the other members if the disk is full. */
     public void look() {
         boolean left = !hasRoom() && othersSuffice();
         if (left != leftToOthers) {
@@ -74,7 +73,7 @@ public final class WriteReadiness {
         try {
             return answer.join();
         } catch (CompletionException | StoreException e) {
-            // Away, or of a version that does not know the question: nobody to count on.
+            // Unreachable, or too old to know the request.
             return false;
         }
     }

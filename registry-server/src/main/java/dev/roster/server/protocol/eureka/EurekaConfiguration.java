@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnProtocol(Protocol.EUREKA)
 class EurekaConfiguration {
 
-    /** Reads that wait in one lane. Most of them wait for the same answer. */
+    /** Reads that may queue for one thread. Most of them wait for the same response. */
     private static final int MAX_WAITING_READS = 4096;
 
     private static final int IDLE_SECONDS = 60;
@@ -39,7 +39,7 @@ class EurekaConfiguration {
         return new Routes(Protocol.EUREKA, List.of(), Map.of("/eureka", eureka));
     }
 
-    /** Its thread ends when it is idle, so nobody has to shut it down. */
+    /** Its thread ends when idle, so it needs no shutdown. */
     private static Executor lane(String name) {
         return new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_READS),
                 Thread.ofPlatform().daemon().name(name).factory());

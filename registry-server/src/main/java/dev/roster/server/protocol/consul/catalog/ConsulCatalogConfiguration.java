@@ -50,7 +50,7 @@ class ConsulCatalogConfiguration {
         return new NodeChecks(indexes.of(router.namespace()));
     }
 
-    /** Only the leader applies its folder, so members whose files differ for a while do not undo each other's work. */
+    /** Only the leader applies its folder, so members with different files do not undo each other's work. */
     @Bean
     @Nullable
     Job consulDefinitionJob(ConsulCatalog catalog, ConsulProperties consul, ClusterView cluster,

@@ -42,7 +42,7 @@ class NacosNamingConfiguration {
         return new Registrants(catalog, gates.of(Protocol.NACOS), Thread::startVirtualThread, meters);
     }
 
-    /** Nothing is read from it. */
+    /** Only for sending UDP notifications. */
     @Bean
     DatagramChannel nacosPushChannel(SharedSettings shared) throws IOException {
         return DatagramChannel.open().bind(new InetSocketAddress(shared.address(), 0));
@@ -89,7 +89,7 @@ class NacosNamingConfiguration {
         return new NamespaceEndpoints(namespaces, tenants);
     }
 
-    /** Its thread ends when it is idle. Each subscription or call has one task in its queue at most, and both are bounded. */
+    /** Its thread ends when idle. The queue is bounded by the subscriptions and calls, each with one task at most. */
     private static Executor lane(String name) {
         return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name(name).factory());

@@ -31,7 +31,7 @@ import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Members, users and roles as etcd's clients know them, and the services of its API v3 that administer. */
+/** etcd's members, users and roles, and the administrative services of its v3 API. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.ETCD)
 class EtcdAdminConfiguration {

@@ -20,7 +20,7 @@ import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The API v3 of etcd: the services of its keys, and the routes to every {@link EtcdService}. */
+/** The key services of etcd's v3 API, and the routes to every {@link EtcdService}. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.ETCD)
 class EtcdV3Configuration {
