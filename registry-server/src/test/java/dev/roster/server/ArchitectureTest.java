@@ -366,7 +366,8 @@ class ArchitectureTest {
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("api.wire")))
                 .because("each feature's requests and responses change with it; only how records are made is shared"));
         check(slices().matching(ROOT + ".protocol.(*)..").should().notDependOnEachOther()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAnyPackage(in("protocol.port"), in("protocol.plugin")))
+                .ignoreDependency(DescribedPredicate.alwaysTrue(),
+                        resideInAnyPackage(in("protocol.port"), in("protocol.plugin")))
                 .because("each facade stands alone and can be switched off"));
         check(noClasses().that().resideInAPackage(in("api..")).should().dependOnClassesThat()
                 .resideInAPackage(in("protocol..")).because("the native API owes nothing to rivals"));

@@ -41,7 +41,8 @@ public final class ProtocolPorts implements SmartLifecycle {
     private final Map<Protocol, Ports.Address> addresses;
     private volatile boolean running;
 
-    public ProtocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes, Map<Protocol, Ports.Address> addresses) {
+    public ProtocolPorts(Ports ports, OpenStreams lasting, List<Routes> routes,
+            Map<Protocol, Ports.Address> addresses) {
         this.ports = ports;
         this.lasting = lasting;
         this.routes = routes;

@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
  */
 @ConfigurationPropertiesSource
-public record EtcdProperties(@DefaultValue("2379") @Min(0) @Max(65535) int port, @DefaultValue("default") String namespace,
+public record EtcdProperties(@DefaultValue("2379") @Min(0) @Max(65535) int port,
+        @DefaultValue("default") String namespace,
         @Nullable URI advertisedUrl) implements PortProperties {
 
     public EtcdProperties {

@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationPropertiesSource
 public record NacosProperties(@DefaultValue("8848") @Min(0) @Max(65535) int port,
-        @DefaultValue("default") String namespace, @DefaultValue List<String> anonymousTenants) implements PortProperties {
+        @DefaultValue("default") String namespace,
+        @DefaultValue List<String> anonymousTenants) implements PortProperties {
 
     public NacosProperties {
         var _ = new NamespaceName(namespace);

@@ -23,7 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record ZooKeeperProperties(@DefaultValue("2181") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace, @DefaultValue("4s") Duration minSessionTimeout,
         @DefaultValue("40s") Duration maxSessionTimeout,
-        @DefaultValue("1m") Duration containerCheckInterval, @DefaultValue("/services") List<String> discoveryRoots) implements PortProperties {
+        @DefaultValue("1m") Duration containerCheckInterval,
+        @DefaultValue("/services") List<String> discoveryRoots) implements PortProperties {
 
     public ZooKeeperProperties {
         var _ = new NamespaceName(namespace);
