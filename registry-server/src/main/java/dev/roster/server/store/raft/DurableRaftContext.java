@@ -155,6 +155,8 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
      */
     void beginLogBehindSnapshot() {
         Boundary snapshot = snapshots().boundary();
+        // The log may be empty, and the file with the term gone.
+        setTerm(snapshot.term());
         long first = memberLog().firstIndex();
         if (snapshot.index() < first) {
             return;
