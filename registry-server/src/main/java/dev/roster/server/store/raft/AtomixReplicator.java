@@ -84,6 +84,7 @@ public final class AtomixReplicator implements Replicator {
     private final MemberReachability rollCall;
     private volatile boolean closing;
     private volatile boolean proposing;
+    private CompletableFuture<?> entryAfterSnapshot = CompletableFuture.completedFuture(null);
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("roster-store-ticker").factory());
     private final ScheduledExecutorService pulse = Executors.newSingleThreadScheduledExecutor(
@@ -242,6 +243,9 @@ public final class AtomixReplicator implements Replicator {
             node.askForVote(members::change);
             if (node.abstains() && !proposing) {
                 regainVote();
+            }
+            if (entryAfterSnapshot.isDone() && node.needsEntryAfterSnapshot()) {
+                entryAfterSnapshot = proposer.barrier();
             }
         } catch (RuntimeException e) {
             // An exception would silently cancel the schedule, and no deadline would be enforced.

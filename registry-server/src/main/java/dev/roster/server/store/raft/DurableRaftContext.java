@@ -144,6 +144,11 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return getState() == State.READY && !snapshots().isToBeInstalled(getLastApplied());
     }
 
+    /** Returns whether no entry is committed after a received snapshot. Atomix installs it only with the next entry. */
+    boolean needsEntryAfterSnapshot() {
+        return getCommitIndex() > 0 && snapshots().isToBeInstalled(getCommitIndex());
+    }
+
     /** Returns whether a vote is persisted. If so, this member has lost no data, even if it has no entry yet. */
     boolean hasVoted() {
         return votes.term() > 0;

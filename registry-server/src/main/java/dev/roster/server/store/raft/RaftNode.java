@@ -383,6 +383,10 @@ final class RaftNode implements AutoCloseable {
         return raft.hasCaughtUp();
     }
 
+    boolean needsEntryAfterSnapshot() {
+        return raft.needsEntryAfterSnapshot();
+    }
+
     /** Returns how many entries are committed, as far as this member knows. */
     long commitIndex() {
         return raft.getCommitIndex();
