@@ -9,9 +9,6 @@ import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.protocol.AppendRequest;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,6 +161,42 @@ class ElectionFaultsTest {
     }
 
     @Test
+    void aDistantSuccessorCatchesUpThoughWritesKeepComing(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String leader = cluster.leader();
+            String successor = cluster.followers().get(0);
+            cluster.loop.run(ofSeconds(1));
+            cluster.network.delay(message -> message.to().equals(successor) && message.is("append")
+                    ? ofMillis(100)
+                    : Duration.ZERO);
+            cluster.put(leader, "key", "not yet at the successor");
+
+            cluster.ask(new TransferLeadership(successor));
+            for (int i = 0; i < 45; i++) {
+                cluster.propose(leader, "key", "meanwhile");
+                cluster.loop.run(ofMillis(20));
+            }
+
+            assertThat(cluster.currentLeader()).contains(successor);
+        });
+    }
+
+    @Test
+    void aLeaderGivesWayToAFollowerThatPollsInALaterTerm(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            DurableRaftContext leader = cluster.member(cluster.leader()).raft();
+            String follower = cluster.followers().get(0);
+            DurableRaftContext raft = cluster.member(follower).raft();
+            long later = raft.getTerm() + 1;
+            cluster.network.lose(message -> message.concerns(follower) && message.is("append"));
+
+            raft.getThreadContext().execute(() -> raft.setTerm(later));
+
+            cluster.await("the later term at the leader", ofSeconds(3), () -> leader.getTerm() >= later);
+        });
+    }
+
+    @Test
     void aCandidateThatIsCutOffStopsRaisingItsTerm(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             String candidate = cluster.followers().get(0);
@@ -208,7 +241,7 @@ class ElectionFaultsTest {
             cluster.put(absent, "key", "in a term in which it has not voted");
             long term = cluster.member(absent).raft().getTerm();
             FOUNDERS.forEach(cluster::kill);
-            delete(cluster.raftDirectory(absent).resolve("roster.meta"));
+            cluster.loseTermFile(absent);
 
             cluster.start(absent);
 
@@ -216,11 +249,25 @@ class ElectionFaultsTest {
         });
     }
 
-    private static void delete(Path file) {
-        try {
-            Files.delete(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Test
+    void theTermDoesNotFallBehindTheSnapshotWhenItsFileIsLost(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String absent = cluster.followers().get(0);
+            String successor = cluster.followers().get(1);
+            cluster.kill(absent);
+            cluster.change(new TransferLeadership(successor));
+            cluster.compactLeadersLog();
+            cluster.start(absent);
+            DurableRaftContext raft = cluster.member(absent).raft();
+            cluster.await("the snapshot", () -> raft.snapshots().boundary().index() > 0);
+            assertThat(raft.isLogEmpty()).isTrue();
+            long term = raft.snapshots().boundary().term();
+            FOUNDERS.forEach(cluster::kill);
+            cluster.loseTermFile(absent);
+
+            cluster.start(absent);
+
+            assertThat(cluster.member(absent).raft().getTerm()).isEqualTo(term);
+        });
     }
 }

@@ -11,6 +11,7 @@ import dev.roster.server.store.raft.MembershipChange.Promote;
 import dev.roster.server.store.raft.MembershipChange.Remove;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
+import io.atomix.protocols.raft.RaftServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,6 +130,7 @@ class MembershipFaultsTest {
         });
     }
 
+    /** Atomix itself stores the earlier list once the member knows that it is committed, so the rollback has to come first. */
     @Test
     void aListThatIsRolledBackAfterARestartStaysRolledBack(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
@@ -140,12 +142,18 @@ class MembershipFaultsTest {
             cluster.loop.run(ofMillis(100));
             cluster.kill(leader);
             cluster.put(followers.get(0), "key", "without the old leader");
+            // The next leader begins behind the dropped entry, so the first append that succeeds also replaces it.
+            String second = cluster.leader();
+            cluster.change(new TransferLeadership(followers.get(followers.get(0).equals(second) ? 1 : 0)));
 
             cluster.start(leader);
             cluster.network.heal();
+            DurableRaftContext raft = cluster.member(leader).raft();
+            assertThat(raft.getCluster().getMembers()).hasSize(5);
+            cluster.await("a commit index", () -> raft.getCommitIndex() > 0);
+            assertThat(raft.getCluster().getMembers()).hasSize(4);
             cluster.put(leader, "key", "with it");
-            String next = followers.get(followers.get(0).equals(cluster.leader()) ? 1 : 0);
-            cluster.change(new TransferLeadership(next));
+            cluster.change(new TransferLeadership(second));
             cluster.put(leader, "key", "in another term");
 
             assertThat(cluster.member(leader).replicator().members()).extracting(MemberStatus::id)
@@ -208,6 +216,58 @@ class MembershipFaultsTest {
 
             assertThat(cluster.member(absent).replicator().members()).extracting(MemberStatus::id)
                     .containsExactly("m1", "m2", "m3", "m4");
+        });
+    }
+
+    /** The member has been sent the list before the change, and the leader takes it for informed. */
+    @Test
+    void aMemberThatGetsASnapshotInPlaceOfAChangeLearnsOfIt(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String behind = cluster.followers().get(0);
+            Runnable heal = cluster.network.reset(message -> message.to().equals(behind)
+                    && (message.is("append") || message.is("install") || message.is("poll")));
+            cluster.change(new AddLearner("m4"));
+            cluster.compactLeadersLog();
+            assertThat(cluster.member(behind).replicator().members()).hasSize(3);
+
+            heal.run();
+
+            cluster.put(behind, "key", "after the snapshot");
+            assertThat(cluster.member(behind).replicator().members()).hasSize(4);
+        });
+    }
+
+    @Test
+    void aLearnerWithoutEntriesIsNotPromoted(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.network.lose(message -> message.concerns("m4") && message.is("append"));
+            cluster.change(new AddLearner("m4"));
+            cluster.start("m4");
+            cluster.loop.run(ofSeconds(2));
+
+            CompletableFuture<Void> promotion = cluster.ask(new Promote("m4"));
+
+            assertThat(cluster.succeeds(promotion)).isFalse();
+            assertThat(promotion.exceptionNow()).isInstanceOfSatisfying(MembershipRefusedException.class,
+                    refusal -> assertThat(refusal.reason()).isEqualTo(MembershipRefusedException.Reason.NOT_CAUGHT_UP));
+        });
+    }
+
+    /** Atomix leaves a member in the role of a follower when its promotion is rolled back. */
+    @Test
+    void aLearnerInTheRoleOfAFollowerDoesNotCampaign(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            cluster.addLearner("m4");
+            DurableRaftContext learner = cluster.member("m4").raft();
+            List<String> followers = cluster.followers();
+            cluster.kill(cluster.leader());
+            cluster.network.lose(message -> message.is("poll") && !message.concerns("m4"));
+
+            learner.getThreadContext().execute(() -> learner.transition(RaftServer.Role.FOLLOWER));
+            long term = cluster.member(followers.get(0)).raft().getTerm();
+            cluster.loop.run(ofSeconds(5));
+
+            assertThat(learner.getTerm()).isEqualTo(term);
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.raft.SyncedSnapshotStore.Boundary;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
@@ -8,6 +9,7 @@ import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
 import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,9 +27,12 @@ import java.util.stream.Stream;
 /**
  * Checks the safety properties of Raft (figure 3 of its paper) on the members of a {@link SimulatedCluster}: one leader in a
  * term, log matching, and that a committed entry never changes. Also, each committed list of members differs from the one
- * before by one member.
+ * before by one member, and a member's term, log and list agree with its snapshot.
  */
 final class RaftInvariants {
+
+    /** A member changes its list in a later task than its log, and its other threads go on meanwhile. */
+    private static final int TASKS_TO_CHANGE_A_LIST = 200;
 
     private final Map<Long, String> leaders = new HashMap<>();
     private final Map<Position, Entry> appended = new HashMap<>();
@@ -35,6 +41,7 @@ final class RaftInvariants {
     private final Set<String> removed = new HashSet<>();
     private Map<String, Boolean> members = new TreeMap<>(Map.of("m1", true, "m2", true, "m3", true));
     private long membersIndex;
+    private final NavigableSet<Long> committedLists = new TreeSet<>(Set.of(0L));
     private final Map<Position, Map<String, Boolean>> uncommittedLists = new HashMap<>();
 
     private record Position(long index, long term) {}
@@ -99,6 +106,7 @@ final class RaftInvariants {
         changed.stream().filter(name -> !next.containsKey(name)).forEach(removed::add);
         members = next;
         membersIndex = index;
+        committedLists.add(index);
         uncommittedLists.keySet().removeIf(position -> position.index() <= index);
     }
 
@@ -110,6 +118,10 @@ final class RaftInvariants {
         private final NavigableMap<Long, Entry> log = new TreeMap<>();
         private Indexed<RaftLogEntry> last;
         private long commitIndex;
+        private Boundary snapshot = Boundary.NONE;
+
+        /** Tasks since the list of members has been wrong. */
+        private int wrongList;
 
         Observer(String name, DurableRaftContext raft) {
             this.name = name;
@@ -135,10 +147,33 @@ final class RaftInvariants {
             if (raft.getCommitIndex() > commitIndex) {
                 log.subMap(commitIndex, false, raft.getCommitIndex(), true).forEach(this::checkCommitted);
                 commitIndex = raft.getCommitIndex();
-                long list = raft.getCluster().getConfiguration().index();
-                if (list <= commitIndex && committed.containsKey(list) && committed.get(list).members().isEmpty()) {
-                    throw new AssertionError(name + " uses a list of members that entry " + list + " does not have");
-                }
+            }
+            if (!raft.snapshots().boundary().equals(snapshot)) {
+                snapshot = raft.snapshots().boundary();
+                log.headMap(snapshot.index(), true).forEach(this::checkCommitted);
+            }
+            if (raft.getTerm() < (last == null ? snapshot.term() : last.entry().term())) {
+                throw new AssertionError(name + " is in term " + raft.getTerm() + ", before that of its last entry");
+            }
+            checkList(raft.getCluster().getConfiguration());
+        }
+
+        /** The list is not older than the member's state, and is committed or in its log. Only a learner may know more. */
+        private void checkList(Configuration list) {
+            if (list == null) {
+                return;
+            }
+            String defect = null;
+            if (list.index() < committedLists.floor(Math.max(commitIndex, snapshot.index()))) {
+                defect = "is older than its state";
+            } else if (!committedLists.contains(list.index())
+                    && (!log.containsKey(list.index()) || log.get(list.index()).members().isEmpty())
+                    && (list.index() <= commitIndex || raft.configuration().isVoter(raft.localMemberId()))) {
+                defect = "is neither committed nor in its log";
+            }
+            wrongList = defect == null ? 0 : wrongList + 1;
+            if (wrongList > TASKS_TO_CHANGE_A_LIST) {
+                throw new AssertionError(name + " uses the list of entry " + list.index() + ", which " + defect);
             }
         }
 

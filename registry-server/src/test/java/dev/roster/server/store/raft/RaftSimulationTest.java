@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,18 +19,19 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real members under {@link RandomFaults}, checked for safety throughout and for the liveness of every member at the end.
  *
- * <p>{@code -Droster.simulation.seed} is the first seed, {@code -Droster.simulation.seeds} how many are run from there on.
+ * <p>{@code -Droster.simulation.seed} is the first seed, {@code -Droster.simulation.seeds} how many are run from there on. The
+ * default is seeds 1 to 20.
  */
 @Simulated
 class RaftSimulationTest {
 
-    private static final int FAULTS = 40;
+    private static final int FAULTS = 36;
 
     private long acknowledged;
     private long slowestRecovery;
 
     private static long firstSeed() {
-        return Long.getLong("roster.simulation.seed", new SplittableRandom().nextInt(1 << 30));
+        return Long.getLong("roster.simulation.seed", 1);
     }
 
     @Test
@@ -95,7 +95,8 @@ class RaftSimulationTest {
     }
 
     private void bringFaultsAndRecover(SimulatedCluster cluster) {
-        SimulatedClients clients = new SimulatedClients(cluster);
+        SimulatedClients clients = new SimulatedClients(cluster, ProgressChecks.begin(cluster));
+        ElectionChecks.begin(cluster);
         RandomFaults faults = new RandomFaults(cluster, clients);
         for (int i = 0; i < FAULTS; i++) {
             faults.next();

@@ -1,31 +1,43 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.raft.MembershipChange.AddLearner;
-import dev.roster.server.store.raft.MembershipChange.Promote;
-import dev.roster.server.store.raft.MembershipChange.Remove;
-import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
+import dev.roster.server.store.raft.SimulatedCluster.Member;
 import dev.roster.server.store.raft.simulation.EventLoop;
 import dev.roster.server.store.raft.simulation.SimulatedNetwork;
+import dev.roster.server.store.raft.simulation.SimulatedNetwork.Message;
 import dev.roster.server.store.raft.simulation.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
- * Brings faults and operators' commands to a {@link SimulatedCluster}. Faults end by themselves after a random time, so they
+ * Brings faults to a {@link SimulatedCluster} while a {@link RandomOperator} works on it. Faults end by themselves after a random time, so they
  * overlap. Each seed leaves some kinds out, so that the others meet more often (swarm testing, Groce et al. 2012).
+ *
+ * <p>An election, a change of members or the transfer of a snapshot takes milliseconds, which a fault at a random time would
+ * rarely hit. So the first message of such a step may also trigger a fault.
  */
 final class RandomFaults {
 
     /** Longer than a request may take, so that responses come both before and after its timeout. */
     private static final int LONGEST_MILLIS = 8_000;
 
+    /** Outlasts Atomix's failure detector and its back-off. */
+    private static final int LONG_OUTAGE_MILLIS = 30_000;
+
     /** After the faults, delayed responses may take 8 s to arrive, and lost requests 5 s to time out. */
     static final Duration RECOVERY = RaftConfig.DEFAULT_ELECTION_TIMEOUT.multipliedBy(20);
+
+    private static final List<String> CALLS = List.of("append", "configure", "install", "vote", "transfer");
+    private static final List<Fault> TRIGGERED = List.of(Fault.ISOLATE, Fault.ISOLATE, Fault.PARTITION, Fault.MUTE,
+            Fault.MUTE, Fault.RESET, Fault.PAUSE, Fault.CRASH, Fault.CRASH);
 
     private final SimulatedCluster cluster;
     private final SimulatedClients clients;
@@ -33,11 +45,26 @@ final class RandomFaults {
     private final SimulatedNetwork network;
     private final Random random;
     private final List<Fault> kinds = new ArrayList<>();
+    private final RandomOperator operator;
+    private final List<String> triggers;
+    private final Set<Step> seen = new HashSet<>();
+    private final List<String> crashed = new ArrayList<>();
+    private String lastVictim = "";
+    private boolean armed;
+    private int heals;
     private boolean ended;
 
     private enum Fault {
-        ISOLATE, PARTITION, CUT_ONE_WAY, REORDER, LOSE, LOSE_RESPONSES, RESET, LATE_RESPONSES, PAUSE, SLOW_SYNC, KILL, RESTART, RESTART_MAJORITY, BARE_MAJORITY, START_ALL, LOSE_DATA, SNAPSHOT, TRANSFER, GROW, PROMOTE, REMOVE, IDLE
+        // Of the network
+        ISOLATE, PARTITION, CUT_ONE_WAY, MUTE, DEAF, CUT_ONE_CALL, REORDER, LOSE, LOSE_RESPONSES, RESET, LATE_RESPONSES,
+        // Of processes and disks
+        PAUSE, SLOW_SYNC, KILL, CRASH, RESTART, RESTART_MAJORITY, BARE_MAJORITY, START_ALL, LOSE_TERM, LOSE_DATA,
+        // Of clients
+        IDLE
     }
+
+    /** The messages of one kind that a process sends while {@code state} stays the same. */
+    private record Step(Member sender, String subject, boolean isResponse, Object state) {}
 
     RandomFaults(SimulatedCluster cluster, SimulatedClients clients) {
         this.cluster = cluster;
@@ -46,13 +73,20 @@ final class RandomFaults {
         this.network = cluster.network;
         this.random = loop.random();
         for (Fault kind : Fault.values()) {
-            int weight = kind == Fault.START_ALL ? 2 : random.nextInt(3);
-            kinds.addAll(Collections.nCopies(weight, kind));
+            kinds.addAll(Collections.nCopies(kind == Fault.START_ALL ? 2 : random.nextInt(3), kind));
         }
+        this.operator = new RandomOperator(cluster);
+        this.triggers = CALLS.stream().filter(call -> random.nextInt(3) > 0).toList();
+        network.observe((message, payload) -> mayTrigger(message));
     }
 
     /** Brings one fault, and lets time pass: often so little that the next one meets its first effects. */
     void next() {
+        armed = true;
+        if (random.nextBoolean()) {
+            crashed.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
+            crashed.clear();
+        }
         if (cluster.running().size() * 2 <= cluster.invariants.members().size() && random.nextBoolean()
                 || cluster.running().isEmpty()) {
             startAll();
@@ -60,19 +94,68 @@ final class RandomFaults {
         Fault fault = pick(kinds);
         String leader = cluster.currentLeader().orElseGet(() -> pick(cluster.running()));
         String victim = random.nextInt(3) == 0 ? leader : pick(cluster.running());
+        if (random.nextInt(4) == 0 && cluster.isRunning(lastVictim)) {
+            victim = lastVictim;
+        }
         loop.trace(fault + " " + victim);
-        bring(fault, victim, leader);
+        bring(fault, victim, pick(SimulatedCluster.NAMES));
+        operator.next();
         loop.run(upTo(random.nextInt(3) == 0 ? 30 : 4_000));
     }
 
-    private void bring(Fault fault, String victim, String leader) {
-        String other = pick(SimulatedCluster.NAMES);
+    /** Brings at most one fault on top of each of {@link #next}: before the message leaves, or a few messages later. */
+    private void mayTrigger(Message message) {
+        Member sender = cluster.member(message.from());
+        if (sender == null || triggers.stream().noneMatch(message::is)) {
+            return;
+        }
+        if (!seen.add(new Step(sender, message.subject(), message.isResponse(), stateOf(sender.raft(), message)))
+                || !armed || !cluster.isRunning(message.to()) || random.nextInt(4) > 0) {
+            return;
+        }
+        armed = false;
+        Fault fault = pick(TRIGGERED);
+        int heals = this.heals;
+        Runnable action = () -> {
+            if (cluster.member(message.from()) == sender && heals == this.heals) {
+                loop.trace(fault + " " + message.from() + " at " + message.subject() + " to " + message.to());
+                bring(fault, message.from(), message.to());
+            }
+        };
+        if (random.nextBoolean()) {
+            action.run();
+        } else {
+            loop.after(Duration.ofNanos(random.nextInt(5_000_000)), action);
+        }
+    }
+
+    /** Each piece of a snapshot is a step. Appends flow all the time, so only the first ones of a process are. */
+    private static Object stateOf(DurableRaftContext raft, Message message) {
+        if (message.is("install")) {
+            return Arrays.hashCode(message.request());
+        }
+        return message.is("append")
+                ? List.of()
+                : List.of(raft.getTerm(), raft.getCluster().getMembers().size(),
+                        raft.getCluster().getActiveMemberStates().size());
+    }
+
+    private void bring(Fault fault, String victim, String other) {
         SimulatedProcess process = cluster.member(victim).process();
+        lastVictim = victim;
         switch (fault) {
             case ISOLATE -> forAWhile(network.partition(List.of(victim)));
             case PARTITION -> forAWhile(network.partition(List.of(victim, other, pick(SimulatedCluster.NAMES))));
             case CUT_ONE_WAY -> forAWhile(
                     network.lose(message -> message.from().equals(victim) && message.to().equals(other)));
+            case MUTE -> forAWhile(cut(message -> message.from().equals(victim)));
+            // As when its name does not resolve.
+            case DEAF -> forAWhile(cut(message -> message.to().equals(victim) && !message.isResponse()));
+            // As when one of the connections to a member hangs.
+            case CUT_ONE_CALL -> {
+                String call = random.nextBoolean() ? "membership" : pick(CALLS);
+                loop.after(upTo(LONG_OUTAGE_MILLIS), cut(message -> message.concerns(victim) && message.is(call)));
+            }
             case REORDER -> forAWhile(network.delay(message -> upTo(200)));
             case LOSE -> forAWhile(network.lose(message -> random.nextInt(20) == 0));
             case LOSE_RESPONSES -> forAWhile(
@@ -86,36 +169,43 @@ final class RandomFaults {
                 forAWhile(() -> process.syncTakes(Duration.ofMillis(1)));
             }
             case KILL -> cluster.kill(victim);
+            case CRASH -> crash(victim);
             case RESTART -> restart(victim);
             case RESTART_MAJORITY -> {
                 cluster.running().forEach(cluster::kill);
                 cluster.invariants.members().stream().filter(name -> !name.equals(victim)).forEach(cluster::start);
             }
-            case BARE_MAJORITY -> leaveABareMajority(victim);
+            case BARE_MAJORITY -> leaveABareMajority();
             case START_ALL -> startAll();
+            case LOSE_TERM -> {
+                cluster.kill(victim);
+                cluster.loseTermFile(victim);
+                cluster.start(victim);
+            }
             case LOSE_DATA -> loseData(victim);
-            case SNAPSHOT -> cluster.running().stream().filter(name -> name.equals(victim) || random.nextBoolean())
-                    .forEach(name -> cluster.member(name).replicator().takeSnapshot());
-            case TRANSFER -> {
-                ask(leader, new TransferLeadership(pick(cluster.invariants.voters())));
-                if (random.nextBoolean()) {
-                    loop.run(upTo(1_000));
-                    ask(victim, new TransferLeadership(leader));
-                }
-            }
-            case GROW -> SimulatedCluster.NAMES.forEach(name -> add(name, leader));
-            case PROMOTE -> cluster.invariants.members().forEach(name -> ask(leader, new Promote(name)));
-            case REMOVE -> {
-                ask(leader, new Remove(victim));
-                if (random.nextInt(3) == 0) {
-                    ask(leader, new Remove(other));
-                }
-            }
             case IDLE -> {
                 clients.setActive(false);
                 forAWhile(() -> clients.setActive(!ended));
             }
         }
+    }
+
+    /** Loses messages, silently or with their connection; returns what ends that. */
+    private Runnable cut(Predicate<Message> which) {
+        return random.nextBoolean() ? network.lose(which) : network.reset(which);
+    }
+
+    /** Kills a member after its present task, whose messages are lost. It is restarted soon. */
+    private void crash(String name) {
+        Member member = cluster.member(name);
+        Runnable undo = network.partition(List.of(name));
+        loop.after(Duration.ZERO, () -> {
+            undo.run();
+            if (cluster.member(name) == member) {
+                cluster.kill(name);
+                crashed.add(name);
+            }
+        });
     }
 
     private void restart(String name) {
@@ -132,10 +222,15 @@ final class RandomFaults {
     }
 
     /** Ends the other faults, and leaves as few members running as are a majority, or restarts those. They have to take a write. */
-    private void leaveABareMajority(String firstToGo) {
+    private void leaveABareMajority() {
         List<String> left = new ArrayList<>(cluster.invariants.members());
         Collections.shuffle(left, random);
-        for (String name : Stream.concat(Stream.of(firstToGo), List.copyOf(left).stream()).toList()) {
+        if (random.nextBoolean()) {
+            // Those that know least are left.
+            left.sort(Comparator.comparingLong(
+                    name -> cluster.isRunning(name) ? -cluster.member(name).raft().getCommitIndex() : 0));
+        }
+        for (String name : List.copyOf(left)) {
             if (left.remove(name) && !cluster.invariants.areAMajority(left)) {
                 left.add(name);
             }
@@ -174,35 +269,20 @@ final class RandomFaults {
         kinds.removeIf(Fault.LOSE_DATA::equals);
         heal();
         startAll();
+        clients.setActive(false);
         loop.run(Duration.ofMillis(2 * LONGEST_MILLIS));
+        clients.setActive(true);
         if (cluster.invariants.voters().size() >= 3 && cluster.invariants.members().contains(name)
                 && cluster.invariants.members().stream().allMatch(cluster::isRunning)) {
             cluster.kill(name);
             cluster.erase(name);
+            if (random.nextBoolean()) {
+                operator.compact(cluster.leader());
+                loop.run(upTo(2_000));
+            }
             cluster.start(name);
             cluster.put(name, "recovered", name);
             cluster.await(name + " to vote again", () -> !cluster.member(name).raft().abstention().isOn());
-        }
-    }
-
-    /** Adds a member that was never there, or that has stopped because it was removed. */
-    private void add(String name, String leader) {
-        if (cluster.isRunning(name) || cluster.invariants.members().contains(name) || random.nextInt(4) == 0) {
-            return;
-        }
-        cluster.erase(name);
-        if (random.nextBoolean()) {
-            cluster.startJoining(name);
-        } else {
-            cluster.start(name);
-            ask(leader, new AddLearner(name));
-        }
-    }
-
-    private void ask(String member, MembershipChange change) {
-        if (cluster.isRunning(member)) {
-            cluster.member(member).replicator().change(change)
-                    .whenComplete((done, error) -> loop.trace(change + ": " + (error == null ? "done" : error)));
         }
     }
 
@@ -216,6 +296,8 @@ final class RandomFaults {
     }
 
     private void heal() {
+        armed = false;
+        heals++;
         network.heal();
         for (String name : cluster.running()) {
             cluster.member(name).process().pause(Duration.ZERO);
@@ -224,7 +306,7 @@ final class RandomFaults {
     }
 
     private void forAWhile(Runnable undo) {
-        loop.after(upTo(LONGEST_MILLIS), undo);
+        loop.after(upTo(random.nextInt(6) == 0 ? LONG_OUTAGE_MILLIS : LONGEST_MILLIS), undo);
     }
 
     private Duration upTo(int millis) {

@@ -126,6 +126,20 @@ class ReplicationFaultsTest {
     }
 
     @Test
+    void aSnapshotIsInstalledThoughNoWriteFollows(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String behind = cluster.followers().get(0);
+            Runnable heal = cluster.network.reset(message -> message.concerns(behind));
+            cluster.put(cluster.leader(), "key", "in the snapshot");
+            cluster.compactLeadersLog();
+
+            heal.run();
+
+            cluster.await("the write", ofSeconds(2), () -> "in the snapshot".equals(cluster.get(behind, "key")));
+        });
+    }
+
+    @Test
     void aMemberWhoseDataWasLostWhileTheLogWasCompactedIsTakenBack(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             String absent = cluster.followers().get(0);

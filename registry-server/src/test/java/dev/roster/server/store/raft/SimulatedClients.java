@@ -33,7 +33,6 @@ final class SimulatedClients {
 
     private static final int CLIENTS = 4;
     private static final int KEYS = 4;
-    private static final int MOST_THINK_MILLIS = 500;
 
     /** At one member. A batch of them fits the small log files of the simulation. */
     private static final int MOST_WRITES_UNDER_WAY = 12;
@@ -45,7 +44,9 @@ final class SimulatedClients {
     private static final Duration HUNG = Duration.ofSeconds(30);
 
     private final SimulatedCluster cluster;
+    private final ProgressChecks progress;
     private final Random random;
+    private final int mostThinkMillis;
     private final Map<Long, Key> acknowledged = new HashMap<>();
     private final List<Key> rejected = new ArrayList<>();
     private long highestSeen;
@@ -53,9 +54,12 @@ final class SimulatedClients {
     private final List<Member> writingAt = new ArrayList<>();
     private boolean active = true;
 
-    SimulatedClients(SimulatedCluster cluster) {
+    SimulatedClients(SimulatedCluster cluster, ProgressChecks progress) {
         this.cluster = cluster;
+        this.progress = progress;
         this.random = cluster.loop.random();
+        // Some seeds are quiet, so that a member that is cut off for a moment still has the whole log.
+        this.mostThinkMillis = random.nextInt(4) == 0 ? 15_000 : 500;
         for (int i = 0; i < CLIENTS; i++) {
             think();
         }
@@ -71,7 +75,7 @@ final class SimulatedClients {
     }
 
     private void think() {
-        cluster.loop.after(Duration.ofMillis(random.nextInt(MOST_THINK_MILLIS)), () -> {
+        cluster.loop.after(Duration.ofMillis(random.nextInt(mostThinkMillis)), () -> {
             List<String> running = cluster.running();
             if (active && !running.isEmpty()) {
                 Member member = cluster.member(running.get(random.nextInt(running.size())));
@@ -123,6 +127,7 @@ final class SimulatedClients {
 
     /** Checks in an event of its own, since a future would swallow a failed assertion. */
     private <T> void onOutcome(Member member, CompletableFuture<T> call, BiConsumer<T, Throwable> check) {
+        progress.expect(member, call);
         call.whenComplete((result, error) -> cluster.loop.after(Duration.ZERO, () -> {
             Throwable cause = error instanceof CompletionException ? error.getCause() : error;
             if (cause != null && !(cause instanceof StoreException)) {

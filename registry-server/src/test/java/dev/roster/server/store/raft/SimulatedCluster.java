@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -126,9 +127,8 @@ final class SimulatedCluster {
     }
 
     private void fatal(String name, SimulatedProcess process, String message, Throwable cause) {
-        // The addition of a member may have been rolled back, and one that was removed may have been added again.
-        boolean outsider = !invariants.members().contains(name) || invariants.wasRemoved(name);
-        if (!(cause instanceof OutsiderException) || !outsider) {
+        // A member that was removed may have been added again.
+        if (!(cause instanceof OutsiderException) || !invariants.wasRemoved(name)) {
             throw new AssertionError(name + " stopped: " + message, cause);
         }
         if (process.isAlive() && isRunning(name)) {
@@ -165,6 +165,15 @@ final class SimulatedCluster {
     void erase(String name) {
         try {
             FileSystemUtils.deleteRecursively(directory.resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes the file in which Atomix keeps the term of a member that is not running. */
+    void loseTermFile(String name) {
+        try {
+            Files.deleteIfExists(raftDirectory(name).resolve("roster.meta"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -265,6 +274,21 @@ final class SimulatedCluster {
     boolean succeeds(CompletableFuture<?> call) {
         await("the end of a call", call::isDone);
         return !call.isCompletedExceptionally();
+    }
+
+    /** Fails the test in an event of its own, since a future would swallow the error. */
+    void fail(String violation) {
+        loop.after(Duration.ZERO, () -> {
+            throw new AssertionError(violation);
+        });
+    }
+
+    /** Runs a check ten times a second. */
+    void checkRegularly(Runnable check) {
+        loop.after(Duration.ofMillis(100), () -> {
+            check.run();
+            checkRegularly(check);
+        });
     }
 
     void await(String what, BooleanSupplier condition) {

@@ -154,7 +154,7 @@ public final class EventLoop {
 
     void sync() {
         if (inEvent) {
-            blocked += process.syncNanos();
+            blocked += process.sync(effectTime());
         }
     }
 

@@ -8,8 +8,10 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,18 @@ public final class SimulatedNetwork {
     private final Map<Address, String> names = new HashMap<>();
     private final List<Function<Message, Duration>> faults = new ArrayList<>();
     private final List<Predicate<Message>> resets = new ArrayList<>();
+    private final List<BiConsumer<Message, byte[]>> observers = new ArrayList<>();
+    private final Set<Call> open = new LinkedHashSet<>();
+    private final Map<Link, Long> disturbedUntil = new HashMap<>();
+
+    private record Link(String one, String other) {
+
+        static Link between(String one, String other) {
+            return one.compareTo(other) < 0 ? new Link(one, other) : new Link(other, one);
+        }
+    }
+
+    private record Call(Message request, long deadline) {}
 
     /** A request, or the response to it: then sender and receiver are exchanged, and the payload is still the request's. */
     public record Message(String from, String to, String subject, byte[] request, boolean isResponse) {
@@ -83,10 +97,24 @@ public final class SimulatedNetwork {
         resets.clear();
     }
 
-    private void transmit(Message message, SimulatedProcess sender, Runnable arrival, Runnable refusal) {
+    /** Shows an observer each message with its payload, in the task that sends it and before any fault applies. */
+    public void observe(BiConsumer<Message, byte[]> observer) {
+        observers.add(observer);
+    }
+
+    /** Returns the time until which two members may be waiting for a message that was lost or delayed. */
+    public long disturbedUntil(String one, String other) {
+        return disturbedUntil.getOrDefault(Link.between(one, other), 0L);
+    }
+
+    private void disturb(Message message, long until) {
+        disturbedUntil.merge(Link.between(message.from(), message.to()), until, Math::max);
+    }
+
+    private void transmit(Call call, Message message, SimulatedProcess sender, Runnable arrival, Runnable refusal) {
         // What a task sends after a sync has not left when the process is killed during the sync.
         loop.afterSyncs(() -> {
-            long delay = loop.random().nextInt(LATENCY_NANOS);
+            long delay = 0;
             boolean reset = false;
             if (!message.from().equals(message.to())) {
                 for (Function<Message, Duration> fault : faults) {
@@ -94,8 +122,11 @@ public final class SimulatedNetwork {
                 }
                 reset = resets.stream().anyMatch(which -> which.test(message));
             }
+            if (reset || delay > 0) {
+                disturb(message, delay < NEVER.toNanos() ? loop.nanoTime() + delay : call.deadline());
+            }
             if (sender.isAlive() && delay < NEVER.toNanos()) {
-                loop.after(delay, reset ? refusal : arrival);
+                loop.after(delay + loop.random().nextInt(LATENCY_NANOS), reset ? refusal : arrival);
             }
         });
     }
@@ -119,20 +150,31 @@ public final class SimulatedNetwork {
             String peer = names.getOrDefault(to, "a member that has never run");
             Message back = new Message(peer, name, subject, payload, true);
             Runnable refusal = () -> thread.execute(() -> response.completeExceptionally(new ConnectException(peer)));
-            transmit(new Message(name, peer, subject, payload, false), process, () -> {
+            long limit = (timeout == null ? TIMEOUT : timeout).toNanos();
+            Call call = new Call(new Message(name, peer, subject, payload, false), loop.effectTime() + limit);
+            open.add(call);
+            observers.forEach(observer -> observer.accept(call.request(), payload));
+            transmit(call, call.request(), process, () -> {
                 Endpoint other = endpoints.get(peer);
                 if (other == null || !other.running || !other.process.isAlive()) {
-                    transmit(back, process, refusal, refusal);
+                    transmit(call, back, process, refusal, refusal);
                 } else {
-                    other.thread.execute(() -> other.handle(address, subject, payload)
-                            .whenComplete((result, error) -> transmit(back, other.process,
-                                    () -> thread.execute(() -> complete(response, result, error)), refusal)));
+                    other.thread.execute(() -> other.handle(address, subject, payload).whenComplete((result, error) -> {
+                        if (error == null) {
+                            observers.forEach(observer -> observer.accept(back, result));
+                        }
+                        transmit(call, back, other.process,
+                                () -> thread.execute(() -> complete(response, result, error)), refusal);
+                    }));
                 }
             }, refusal);
             var timer = thread.schedule(() -> {
                 response.completeExceptionally(new TimeoutException(subject + " to " + peer));
-            }, (timeout == null ? TIMEOUT : timeout).toNanos(), TimeUnit.NANOSECONDS);
-            response.whenComplete((result, error) -> timer.cancel(false));
+            }, limit, TimeUnit.NANOSECONDS);
+            response.whenComplete((result, error) -> {
+                timer.cancel(false);
+                open.remove(call);
+            });
             return response;
         }
 
@@ -215,6 +257,9 @@ public final class SimulatedNetwork {
         public CompletableFuture<MessagingService> start() {
             running = true;
             endpoints.put(name, this);
+            // The process before this one has left them without a response.
+            open.stream().filter(call -> call.request().to().equals(name))
+                    .forEach(call -> disturb(call.request(), call.deadline()));
             return CompletableFuture.completedFuture(this);
         }
 

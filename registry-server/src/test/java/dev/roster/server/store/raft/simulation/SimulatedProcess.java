@@ -5,10 +5,13 @@ import java.time.Duration;
 /** The executors and the disk of one run of a program. An executor belongs to the process that created it. */
 public final class SimulatedProcess {
 
+    private static final long FAST_SYNC_NANOS = Duration.ofMillis(1).toNanos();
+
     private final String name;
     private boolean alive = true;
     private long pausedUntil;
-    private long syncNanos = Duration.ofMillis(1).toNanos();
+    private long syncNanos = FAST_SYNC_NANOS;
+    private long blockedUntil = EventLoop.current() == null ? 0 : EventLoop.current().nanoTime();
     private Runnable afterTask = () -> {};
 
     public SimulatedProcess(String name) {
@@ -27,6 +30,8 @@ public final class SimulatedProcess {
     /** Runs none of its tasks for a time, like SIGSTOP. */
     public void pause(Duration time) {
         pausedUntil = EventLoop.current().nanoTime() + time.toNanos();
+        // A thread that is asleep does not notice that the pause was cut short.
+        blockedUntil = Math.max(blockedUntil, pausedUntil);
     }
 
     /** Sets how long each sync blocks the thread that calls it. */
@@ -39,11 +44,20 @@ public final class SimulatedProcess {
         afterTask = observer;
     }
 
+    /** Returns the time of its start, or of the end of its last pause or slow sync. That may lie ahead. */
+    public long unhinderedSince() {
+        return blockedUntil;
+    }
+
     long pausedUntil() {
         return pausedUntil;
     }
 
-    long syncNanos() {
+    /** Returns how long a sync takes that begins at a time. */
+    long sync(long at) {
+        if (syncNanos > FAST_SYNC_NANOS) {
+            blockedUntil = Math.max(blockedUntil, at + syncNanos);
+        }
         return syncNanos;
     }
 

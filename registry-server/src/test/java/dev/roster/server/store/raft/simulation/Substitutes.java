@@ -2,9 +2,13 @@ package dev.roster.server.store.raft.simulation;
 
 import io.atomix.protocols.raft.storage.RaftStorage;
 import java.io.FileDescriptor;
+import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +39,8 @@ public final class Substitutes {
     private static final Duration LONGEST_JOIN = Duration.ofMinutes(1);
     private static final int SEGMENT_BYTES = 16 * 1024;
     private static final int ENTRY_BYTES = 12 * 1024;
+
+    private static FileStore disk;
 
     /** Replaces a static method of a class. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -146,6 +152,15 @@ public final class Substitutes {
 
     private static <T> CompletableFuture<T> plain(CompletableFuture<T> future) {
         return CompletableFuture.completedFuture(future).thenCompose(same -> same);
+    }
+
+    /** Looks it up once, for speed: the JDK reads the mount table each time. */
+    @Static(Files.class)
+    public static FileStore getFileStore(Path path) throws IOException {
+        if (disk == null) {
+            disk = Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir")));
+        }
+        return disk;
     }
 
     @Instance
