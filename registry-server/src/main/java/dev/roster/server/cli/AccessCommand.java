@@ -166,7 +166,7 @@ final class AccessCommand {
         return "/api/v1/namespaces/" + encode(namespace);
     }
 
-    private static String encode(String text) {
+    static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -51,7 +51,7 @@ final class AppCommand implements Callable<String> {
         if (!Files.isDirectory(target.resolveSibling("."))) {
             throw new Refused("There is no folder " + target.getParent() + ". Make it, or name another with --file=….");
         }
-        String application = AccessCommand.path(namespace) + "/applications/" + name;
+        String application = AccessCommand.path(namespace) + "/applications/" + AccessCommand.encode(name);
         Map<String, Object> settings = new HashMap<>();
         settings.put("profiles", profiles);
         Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl));

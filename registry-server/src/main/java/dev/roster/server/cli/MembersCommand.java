@@ -35,13 +35,13 @@ final class MembersCommand implements Callable<String> {
     @Command(name = "promote", description = "Gives a member a vote.", footer = "%nExample: bin/roster members promote d")
     String promote(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
-        return table(server.call("POST", MEMBERS + "/" + member + "/promote", ""));
+        return table(server.call("POST", MEMBERS + "/" + AccessCommand.encode(member) + "/promote", ""));
     }
 
     @Command(name = "remove", description = "Takes a member out.", footer = "%nExample: bin/roster members remove a")
     String remove(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
-        return table(server.call("DELETE", MEMBERS + "/" + member, ""));
+        return table(server.call("DELETE", MEMBERS + "/" + AccessCommand.encode(member), ""));
     }
 
     @Command(name = "lead", description = "Makes a member the leader.", footer = "%nExample: bin/roster members lead b")

@@ -106,6 +106,16 @@ class AccessCommandTest extends ServerTest {
     }
 
     @Test
+    void doesNotCutANameShortAtACharacterThatEndsAPath() {
+        assertThat(run("members", "remove", "absent?x")).isEqualTo(1);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("absent?x");
+        assertThat(run("members", "promote", "absent#x")).isEqualTo(1);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("absent#x");
+        assertThat(run("app", "cli-cut?x", "--file=" + directory.resolve("token"))).isEqualTo(1);
+        assertThat(send(asAdmin("/api/v1/namespaces/default/applications")).body()).doesNotContain("cli-cut");
+    }
+
+    @Test
     void makesNoApplicationIfThereIsNoFolderForItsToken() throws IOException {
         assertThat(run("app", "cli-lost", "--file=" + directory.resolve("missing/token"))).isEqualTo(1);
 
