@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +21,7 @@ class PropertiesReferenceTest {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path REFERENCE = PROJECT.resolve("docs/reference/properties.md");
+    private static final String METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
 
     @ParameterizedTest
     @ValueSource(strings = {"registry-server", "admin-ui", "registry-client-starter"})
@@ -40,12 +40,16 @@ class PropertiesReferenceTest {
                 .as("%s; -Droster.docs.write=true updates it", PROJECT.relativize(REFERENCE)).isEqualTo(updated);
     }
 
+    /** Lists the properties of a module and of the modules directly below it. */
     private static String table(String module) throws IOException {
-        var metadata = PROJECT.resolve(module).resolve("target/classes/META-INF/spring-configuration-metadata.json");
-        var properties = JsonMapper.shared().readTree(Files.readString(metadata)).get("properties");
-        return "| Property | Type | Default | Effect |\n| --- | --- | --- | --- |\n" + StreamSupport
-                .stream(properties.spliterator(), false).map(PropertiesReferenceTest::row).sorted()
-                .collect(Collectors.joining());
+        var rows = new TreeSet<String>();
+        try (var folders = Files.walk(PROJECT.resolve(module), 1)) {
+            for (var metadata : folders.map(folder -> folder.resolve(METADATA)).filter(Files::exists).toList()) {
+                JsonMapper.shared().readTree(Files.readString(metadata)).path("properties")
+                        .forEach(property -> rows.add(row(property)));
+            }
+        }
+        return "| Property | Type | Default | Effect |\n| --- | --- | --- | --- |\n" + String.join("", rows);
     }
 
     private static String row(JsonNode property) {
