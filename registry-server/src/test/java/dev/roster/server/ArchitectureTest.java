@@ -397,7 +397,7 @@ class ArchitectureTest {
         check(noClasses().that().resideInAPackage(in("protocol..")).and().resideOutsideOfPackage(in("protocol.plugin"))
                 .and().haveNameNotMatching(".*(Configuration|Properties)").should().dependOnClassesThat()
                 .resideInAnyPackage("org.springframework.context..", "org.springframework.beans..",
-                        "org.springframework.boot.context..")
+                        "org.springframework.boot.context..", "org.springframework.stereotype..")
                 .because("handlers are plain objects, and the server scans only the classes named *Configuration"));
     }
 

@@ -4,10 +4,8 @@ import dev.roster.server.kv.znodes.ZnodeException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
-import org.springframework.stereotype.Component;
 
 /** Classifies znode errors for metrics and the audit log. */
-@Component
 final class ZnodeProblems implements ProblemMapping<ZnodeException> {
 
     @Override

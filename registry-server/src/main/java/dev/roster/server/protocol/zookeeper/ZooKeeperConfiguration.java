@@ -20,4 +20,9 @@ class ZooKeeperConfiguration {
                 properties.maxSessionTimeout(),
                 System::nanoTime).routes();
     }
+
+    @Bean
+    ZnodeProblems znodeProblems() {
+        return new ZnodeProblems();
+    }
 }
