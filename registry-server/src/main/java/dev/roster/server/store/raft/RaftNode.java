@@ -244,7 +244,7 @@ final class RaftNode implements AutoCloseable {
         try {
             // A member without data may have been removed before it got any, or admitted by an outdated member. Until
             // the leader has sent it the list, it cannot distinguish an outdated response from a removal.
-            boolean waitsInVain = admitted != null && outsiders.hasNoLeader();
+            boolean waitsInVain = (admitted != null || abstains()) && outsiders.hasNoLeader();
             if ((raft.hasData() || waitsInVain || (admission.isWanted() && abstains())) && identity.cluster() != null) {
                 outsiders.tick();
             }

@@ -101,6 +101,24 @@ class MembershipFaultsTest {
     }
 
     @Test
+    void aVoterWithoutDataThatIsRemovedWhileItIsDownStops(@TempDir Path directory) {
+        SimulatedCluster.run(directory, SEED, cluster -> {
+            String lost = cluster.followers().get(0);
+            cluster.kill(lost);
+            cluster.erase(lost);
+            cluster.network.lose(message -> message.concerns(lost) && message.is("append"));
+            cluster.start(lost);
+            cluster.await("it to abstain", () -> cluster.member(lost).raft().abstention().isOn());
+            cluster.kill(lost);
+            cluster.change(new Remove(lost));
+
+            cluster.start(lost);
+
+            cluster.await("it to stop", () -> cluster.hasStoppedAsRemoved(lost));
+        });
+    }
+
+    @Test
     void aMemberWhoseAdditionIsRolledBackAsksAgain(@TempDir Path directory) {
         SimulatedCluster.run(directory, SEED, cluster -> {
             String leader = cluster.leader();
