@@ -63,6 +63,9 @@ final class PlayedGroup implements AutoCloseable {
             transport.start().join();
             transports.put(address.id(), transport);
         }
+        // Atomix sends nothing to a member before a heartbeat has succeeded, which the first one may not.
+        await().pollDelay(Duration.ZERO).atMost(NEVER).until(() -> transports.values().stream()
+                .allMatch(transport -> transport.getMembershipService().getMembers().size() == size));
     }
 
     /** Has the log made with other settings. */
