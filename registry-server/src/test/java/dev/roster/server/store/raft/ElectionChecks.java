@@ -65,6 +65,10 @@ final class ElectionChecks {
     private void observe(Message message, byte[] payload) {
         Member sender = cluster.member(message.from());
         if (sender == null) {
+            // It is starting or shutting down, and may accept a poll meanwhile.
+            if (message.isResponse() && cluster.isRunning(message.to())) {
+                historyOf(cluster.member(message.to())).hadReasonToCampaign = cluster.loop.nanoTime();
+            }
             return;
         }
         History history = historyOf(sender);
