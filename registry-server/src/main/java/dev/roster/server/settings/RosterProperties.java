@@ -182,7 +182,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      *
      * @param enabled Whether the end of leases is ever held back.
      * @param threshold Share of all leases that may end within the window, above 0 and at most 1.
-     * @param minimum Number of leases that may end within the window whatever their share.
+     * @param minimum Number of leases that must end within the window before their share counts.
      * @param window How long back ends are counted together.
      * @param maxHold After which leases that are held back end all the same.
      */
