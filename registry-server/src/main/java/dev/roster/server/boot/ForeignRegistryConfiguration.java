@@ -41,7 +41,7 @@ class ForeignRegistryConfiguration {
 
     @Bean
     Job registryIndexJob(RegistryIndexes indexes) {
-        return Job.every("registry-index", PAUSE, indexes::refresh);
+        return Job.every("registry-index", PAUSE, indexes::refresh).startingAtOnce();
     }
 
     @Bean

@@ -73,7 +73,8 @@ class RegistryConfiguration {
 
     @Bean
     Job instanceHistoryJob(InstanceHistory history) {
-        return Job.every("instance-history", Duration.ofMillis(500), history::follow).atStop(history::close);
+        return Job.every("instance-history", Duration.ofMillis(500), history::follow).startingAtOnce()
+                .atStop(history::close);
     }
 
     @Bean

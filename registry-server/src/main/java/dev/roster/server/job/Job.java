@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Job {
     final String name;
-    final Duration initialDelay;
     final Duration delay;
     final Task task;
+    Duration initialDelay;
     boolean leaderOnly;
     BooleanSupplier condition = () -> true;
     Runnable whenSkipped = () -> {};
@@ -64,6 +64,12 @@ public final class Job {
     /** Declares a job that starts at once, pauses only when it is idle or has failed, and is interrupted to stop. */
     public static Job loop(String name, Duration delay, Task task) {
         return new Job(name, Duration.ZERO, delay, task).shutdown(Shutdown.INTERRUPT);
+    }
+
+    /** Has the first run begin with the start, for a job whose result requests need. */
+    public Job startingAtOnce() {
+        initialDelay = Duration.ZERO;
+        return this;
     }
 
     /** Skips the job unless this member is the leader. Leadership can still end during a run. */

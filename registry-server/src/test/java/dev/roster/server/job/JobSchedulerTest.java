@@ -126,6 +126,15 @@ class JobSchedulerTest {
     }
 
     @Test
+    void aPeriodicJobCanStartAtOnce() {
+        start(Job.every("b", SECOND, note("b")), Job.every("a", SECOND, note("a")).startingAtOnce());
+
+        pass(MOMENT);
+
+        assertThat(events).containsExactly("a");
+    }
+
+    @Test
     void aLoopStartsAtOnceAndPausesOnlyWhenIdle() {
         start(Job.loop("a", SECOND, () -> events.add("run") && events.size() < 3));
 
