@@ -35,6 +35,17 @@
         <module>registry-api</module>
         <module>registry-client</module>
         <module>admin-ui</module>
+        <module>registry-server/parent</module>
+        <module>registry-server/store</module>
+        <module>registry-server/raft</module>
+        <module>registry-server/core</module>
+        <module>registry-server/registry</module>
+        <module>registry-server/config</module>
+        <module>registry-server/kv</module>
+        <module>registry-server/operations</module>
+        <module>registry-server/http</module>
+        <module>registry-server/protocols</module>
+        <module>registry-server/agent</module>
         <module>registry-server</module>
         <module>registry-test</module>
         <module>registry-client-starter</module>
@@ -171,6 +182,56 @@
                 <artifactId>registry-server</artifactId>
                 <version>${project.version}</version>
                 <classifier>exec</classifier>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-store</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-raft</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-registry</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-config</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-kv</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-operations</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-http</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-protocols</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-agent</artifactId>
+                <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>dev.roster</groupId>
