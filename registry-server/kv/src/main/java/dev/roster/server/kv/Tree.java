@@ -38,8 +38,7 @@ public final class Tree {
     /** The kind of client that a tree serves. */
     public enum Kind {
         /** Roster's own keys, shared with etcd v3. */
-        KEYS("keys"),
-        ETCD_V2("etcd-v2"),
+        KEYS("keys"), ETCD_V2("etcd-v2"),
 
         CONSUL("consul"),
         /** The data of ZooKeeper's znodes. */
