@@ -28,6 +28,7 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>

@@ -42,6 +42,11 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-protocols</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-store</artifactId>
             <scope>test</scope>
         </dependency>
