@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,7 +56,7 @@ class DocumentedMetricsTest {
 
     private static Set<String> made() throws IOException {
         Set<String> made = new TreeSet<>();
-        for (Path source : files(Path.of("src", "main", "java"), ".java")) {
+        for (Path source : mainSources()) {
             MADE.matcher(Files.readString(source)).results().forEach(meter -> {
                 String unit = UNIT.matcher(meter.group(3)).results().map(found -> "_" + found.group(1)).findFirst()
                         .orElse("");
@@ -64,6 +65,20 @@ class DocumentedMetricsTest {
             });
         }
         return made;
+    }
+
+    /** Returns the sources of this module and of those below it. */
+    private static List<Path> mainSources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> folders = Files.list(Path.of("."))) {
+            for (Path module : Stream.concat(Stream.of(Path.of(".")), folders).toList()) {
+                Path java = module.resolve("src/main/java");
+                if (Files.isDirectory(java)) {
+                    sources.addAll(files(java, ".java"));
+                }
+            }
+        }
+        return sources;
     }
 
     /** Names as Prometheus gets them: <a href="https://prometheus.io/docs/practices/naming/">with unit and kind</a>. */
