@@ -71,6 +71,8 @@ class RaftSimulationTest {
     @Test
     void idleMembersReadWithoutTheLogUnlessTheyAreCutOff(@TempDir Path directory) {
         SimulatedCluster.run(directory, firstSeed(), cluster -> {
+            // If the last command in the log is a duplicate, which is never applied, the first read appends an entry.
+            assertThat(cluster.succeeds(cluster.member(cluster.leader()).replicator().readBarrier())).isTrue();
             cluster.loop.run(Duration.ofSeconds(1));
             for (String name : SimulatedCluster.FOUNDERS) {
                 AtomixReplicator member = cluster.member(name).replicator();

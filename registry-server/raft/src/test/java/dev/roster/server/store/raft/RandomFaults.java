@@ -248,9 +248,29 @@ final class RandomFaults {
         // A change that was under way may still make them a minority.
         while (cluster.invariants.areAMajority(cluster.running()) && !takesAWrite(pick(cluster.running()))) {
             if (loop.nanoTime() > end) {
+                if (aPromotionBlocksTheElection()) {
+                    return;
+                }
                 throw new AssertionError("the majority " + cluster.running() + " takes no write");
             }
         }
+    }
+
+    /**
+     * A limit of Raft with learners: a member has an uncommitted promotion, so it needs the learner's vote. The learner
+     * denies it, because it has entries of a later term, and cannot campaign itself. Another voter has to come back.
+     */
+    private boolean aPromotionBlocksTheElection() {
+        List<DurableRaftContext> running = cluster.running().stream().map(name -> cluster.member(name).raft()).toList();
+        return running.stream().filter(learner -> !cluster.invariants.voters().contains(learner.localMemberId().id()))
+                .anyMatch(learner -> running.stream()
+                        .anyMatch(voter -> voter.configuration().isVoter(learner.localMemberId())
+                                && lastTerm(voter) < lastTerm(learner)));
+    }
+
+    private static long lastTerm(DurableRaftContext raft) {
+        var last = raft.getLogWriter().getLastEntry();
+        return last == null ? raft.snapshots().boundary().term() : last.entry().term();
     }
 
     /** A member that finds out meanwhile that it was removed stops, and never responds. */
