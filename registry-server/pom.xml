@@ -219,6 +219,16 @@
     </dependencies>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <!-- Describes the protocols' properties to Spring Boot's processor, for which javac does not find these files in a jar. -->
+            <resource>
+                <directory>protocols/target/classes/META-INF/spring/configuration-metadata</directory>
+                <targetPath>META-INF/spring/configuration-metadata</targetPath>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
