@@ -119,9 +119,14 @@ class RosterServerExtensionIT {
     @Test
     void managesUsersAndTokens() {
         assertThat(client.security().identity().role()).isEqualTo(Role.ADMIN);
-        client.security().putUser("reader", new UserRequest(Role.READER, "a long password"));
-        RosterClient reader = client.as(() -> Credentials.user("reader", "a long password"));
-        String secret = reader.security().issueToken(new TokenRequest("mine", null, null)).secret();
+        String secret;
+        // Hashing a password takes seconds in a test server on a busy machine, more than the default timeout.
+        try (RosterClient admin = RosterClient.builder().address(ROSTER.address().toString()).requestTimeout(SOON)
+                .credentials(Credentials.token(ROSTER.issueToken(Role.ADMIN))).build()) {
+            admin.security().putUser("reader", new UserRequest(Role.READER, "a long password"));
+            RosterClient reader = admin.as(() -> Credentials.user("reader", "a long password"));
+            secret = reader.security().issueToken(new TokenRequest("mine", null, null)).secret();
+        }
         RosterClient byToken = client.as(() -> Credentials.token(secret));
 
         assertThat(byToken.security().identity().name()).isEqualTo("reader");
