@@ -261,6 +261,7 @@ class JobSchedulerTest {
     void aStopInterruptsALoopWithoutCountingAFailure() {
         start(Job.loop("a", SECOND, () -> {
             events.add("stop is done: " + scheduler.stop(Shutdown.INTERRUPT).isDone());
+            // Does not wait: it only throws if the stop has interrupted this thread.
             Thread.sleep(Duration.ZERO);
             return events.add("not interrupted");
         }));
@@ -304,6 +305,7 @@ class JobSchedulerTest {
             jobs.add(Job.loop("blocking-" + i, SECOND, () -> {
                 thread.set(Thread.currentThread());
                 allRun.countDown();
+                // Stands for a job that blocks until it is interrupted.
                 Thread.sleep(Duration.ofDays(1));
                 return false;
             }));

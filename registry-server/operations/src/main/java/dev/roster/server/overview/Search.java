@@ -107,7 +107,7 @@ public final class Search {
             return new Hits<>(offset, limit);
         }
 
-        /** Returns those whose name contains the text: exact matches first, then prefix matches. */
+        /** Returns the hits by name: exact matches, then prefix matches, then other names containing the text. */
         private <T> Stream<T> named(List<T> all, Function<T, String> name) {
             Function<T, String> lower = name.andThen(one -> one.toLowerCase(Locale.ROOT));
             return all.stream().filter(one -> lower.apply(one).contains(text))

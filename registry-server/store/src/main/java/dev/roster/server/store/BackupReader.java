@@ -60,7 +60,7 @@ public final class BackupReader {
      * Summary of a backup.
      *
      * @param dataVersion the data version of its keys and values, which all members must support
-     * @param bytes estimated memory that keys and leases take in a store
+     * @param bytes estimated memory use of the keys and leases once restored
      * @param seal its checksum, which identifies it together with the revision
      */
     public record Contents(BackupHeader header, DataVersion dataVersion, long keys, long leases, long bytes,
