@@ -150,8 +150,9 @@
         <!-- Options that the server's JVM needs; tests and the launcher use the same file (docs/operating/jvm.md). -->
         <roster.jvm.options>"@${maven.multiModuleProjectDirectory}/registry-server/jvm.options"</roster.jvm.options>
         <!-- Tests run most code a few times: a JVM that only begins to optimize it, and collects with one thread, needs half the time.
-             With room for classes and compiled code it does not collect the whole heap whenever they grow. -->
-        <argLine>${roster.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</argLine>
+             With room for classes and compiled code it does not collect the whole heap whenever they grow. A large young
+             generation and huge pages save another tenth; where there are no huge pages, the option is ignored silently. -->
+        <argLine>${roster.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -Xms1g -XX:NewSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
     </properties>
 
     <dependencyManagement>
@@ -786,6 +787,12 @@
                         <!-- A compiler ends before its own code is worth optimizing: without that it needs little more than half the time. -->
                         <arg>-J-XX:TieredStopAtLevel=1</arg>
                         <arg>-J-XX:+UseSerialGC</arg>
+                        <arg>-J-XX:MetaspaceSize=256m</arg>
+                        <arg>-J-Xms1g</arg>
+                        <arg>-J-XX:NewSize=512m</arg>
+                        <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                        <arg>-J-XX:+UseTransparentHugePages</arg>
+                        <arg>-J-Xlog:pagesize=off</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -829,6 +836,12 @@
                             <compilerArgs combine.self="override">
                                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                                 <arg>-J-XX:+UseSerialGC</arg>
+                                <arg>-J-XX:MetaspaceSize=256m</arg>
+                                <arg>-J-Xms1g</arg>
+                                <arg>-J-XX:NewSize=512m</arg>
+                                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                                <arg>-J-XX:+UseTransparentHugePages</arg>
+                                <arg>-J-Xlog:pagesize=off</arg>
                                 <arg>-Xlint:all,-processing,-classfile,-options,-path,-serial,-try</arg>
                             </compilerArgs>
                             <proc>none</proc>

@@ -20,9 +20,7 @@ public final class RosterProcessBuilder {
             "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
     /** A quick start matters more to tests than speed later on; options that are given come after these. */
-    private static final List<String> QUICK_START_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-            "-XX:MetaspaceSize=256m",
-            "-Xmx512m");
+    private static final List<String> QUICK_START_OPTIONS = quickStartOptions();
 
     final Map<String, String> environment = new LinkedHashMap<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
@@ -35,6 +33,16 @@ public final class RosterProcessBuilder {
     Duration startTimeout = Duration.ofMinutes(2);
 
     RosterProcessBuilder() {}
+
+    private static List<String> quickStartOptions() {
+        List<String> options = new ArrayList<>(
+                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx512m"));
+        if ("Linux".equals(System.getProperty("os.name"))) {
+            // Other systems reject the option. If the kernel has huge pages switched off, the JVM need not warn.
+            options.addAll(List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off"));
+        }
+        return List.copyOf(options);
+    }
 
     /** Sets a property of the server, such as {@code roster.security.enabled}. */
     public RosterProcessBuilder property(String name, String value) {
