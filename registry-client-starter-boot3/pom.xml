@@ -100,12 +100,24 @@
                         </goals>
                         <configuration>
                             <target>
-                                <delete dir="${project.build.sourceDirectory}"/>
-                                <copy todir="${project.build.sourceDirectory}">
+                                <property name="draft" value="${project.build.directory}/draft"/>
+                                <delete dir="${draft}"/>
+                                <copy todir="${draft}">
                                     <fileset dir="${roster.starter}/java"/>
                                 </copy>
-                                <replace dir="${project.build.sourceDirectory}" encoding="UTF-8"
+                                <replace dir="${draft}" encoding="UTF-8"
                                          replacefilterfile="${project.basedir}/differences.properties"/>
+                                <!-- Unchanged sources keep their times, so that they are not compiled again. -->
+                                <copy todir="${project.build.sourceDirectory}" overwrite="true">
+                                    <fileset dir="${draft}">
+                                        <different targetdir="${project.build.sourceDirectory}"/>
+                                    </fileset>
+                                </copy>
+                                <delete>
+                                    <fileset dir="${project.build.sourceDirectory}">
+                                        <present present="srconly" targetdir="${draft}"/>
+                                    </fileset>
+                                </delete>
                             </target>
                         </configuration>
                     </execution>
