@@ -6,22 +6,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_FIELD_INJECTION;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.roster.server.ServerClasses.ROOT;
+import static dev.roster.server.ServerClasses.check;
+import static dev.roster.server.ServerClasses.in;
+import static dev.roster.server.ServerClasses.platformAnd;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaPackage;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.ArchRule;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -29,46 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Who may know whom in the server, and why. What the store itself must not do is in {@code store.StorePurityTest}. A package
- * that is not there yet keeps every rule.
+ * The dependencies between packages that Maven's modules leave open, each with its reason. What the store itself must not
+ * do is in {@code store.StorePurityTest}. It inherits the other rules, so that one JVM runs all and imports the classes
+ * once.
  */
 @Execution(ExecutionMode.CONCURRENT)
-class ArchitectureTest {
-    private static final String ROOT = "dev.roster.server";
-    private static final JavaClasses SERVER = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("-tests.jar")).importPackages(ROOT);
-
-    /** What any package may use. */
-    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..");
-
-    private static final List<String> FEATURES = List.of("kv", "registry", "config", "coordination");
-
-    private static String in(String part) {
-        return ROOT + "." + part;
-    }
-
-    private static String[] platformAnd(String... packages) {
-        return Stream.concat(PLATFORM.stream(), Stream.of(packages)).toArray(String[]::new);
-    }
-
-    private static void check(ArchRule rule) {
-        rule.allowEmptyShould(true).check(SERVER);
-    }
-
-    @Test
-    void theStoreUsesNothing() {
-        check(classes().that().resideInAPackage(in("store")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("store")))
-                .because("the core must be a pure function that every engine can drive and every test can build"));
-    }
-
-    @Test
-    void theStateMachineKnowsTheStoreAlone() {
-        check(classes().that().resideInAPackage(in("store.state")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("store"), in("store.state")))
-                .because("every replica must come to the same bytes, whichever engine drives it"));
-    }
+class ArchitectureTest implements EdgeRules, CodeConventions {
 
     @Test
     void onlyEnginesAndWhoeverStartsThemKnowHowTheStoreIsKept() {
@@ -76,23 +32,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(in("store.state"), in("store.codec"))
                 .because("what features may rely on stands in the store's own package"));
-    }
-
-    @Test
-    void theCodecKnowsTheStoreAlone() {
-        check(classes().that().resideInAPackage(in("store.codec")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("store"), in("store.state"), in("store.codec")))
-                .because("bytes of the log outlive libraries, so no library has a say in them"));
-    }
-
-    @Test
-    void theEngineKnowsTheStoreAndAtomix() {
-        check(classes().that().resideInAPackage(in("store.raft..")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("store"), in("store.state"), in("store.codec"), in("store.raft.."),
-                        "io.atomix..",
-                        "io.netty.bootstrap", "io.netty.buffer", "io.netty.channel..", "io.netty.handler.codec",
-                        "io.netty.handler.ssl", "io.netty.handler.timeout", "io.netty.util..", "io.micrometer.core.."))
-                .because("the engine is replaceable as long as it knows nothing of what is replicated"));
     }
 
     @Test
@@ -285,31 +224,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void theWebKnowsOfTheStoreOnlyWhyItRefused() {
-        DescribedPredicate<JavaClass> facts = describe("refusals of the store and what they carry",
-                type -> type.getPackageName().equals(in("store")) && (type.isAssignableTo(RuntimeException.class)
-                        || Set.of("Revision", "LeaseId").contains(type.getSimpleName())));
-        check(classes().that().resideInAnyPackage(in("web.."), in("problem"), in("admission")).should()
-                .onlyDependOnClassesThat(
-                        resideInAnyPackage(platformAnd(in("web.."), in("problem"), in("admission"), in("argument"),
-                                in("security.."), in("cpu"),
-                                "dev.roster.api..",
-                                "org.springframework..", "jakarta.servlet..", "com.github.benmanes.caffeine..",
-                                "tools.jackson..",
-                                "com.fasterxml.jackson.annotation..",
-                                "io.micrometer.core..")).or(facts)
-                                .or(describe("exceptions of features",
-                                        type -> FEATURES.contains(featureOf(type))
-                                                && type.isAssignableTo(Exception.class))))
-                .because("shared plumbing that knew a feature would have to change with it"));
-    }
-
-    private static String featureOf(JavaClass type) {
-        String name = type.getPackageName();
-        return name.startsWith(ROOT + ".") ? name.substring(ROOT.length() + 1).split("\\.")[0] : "";
-    }
-
-    @Test
     void heavyWorkKnowsOfTheStoreOnlyHowToWait() {
         check(classes().that().resideInAPackage(in("cpu")).should().onlyDependOnClassesThat(
                 resideInAnyPackage(platformAnd(in("cpu"), "io.micrometer.core..")).or(describe("threads that pause",
@@ -339,86 +253,6 @@ class ArchitectureTest {
                 .resideInAnyPackage("com.nimbusds..", "org.springframework.ldap..",
                         "org.springframework.security.ldap..")
                 .because("who is let in is decided without knowing how that was found out"));
-    }
-
-    @Test
-    void edgesDoNotKnowTheStore() {
-        check(noClasses().that().resideInAnyPackage(in("api.."), in("protocol..")).and()
-                .resideOutsideOfPackages(in("api.kv"), in("api.watch"), in("api.wire"), in("protocol.etcd.."))
-                .should().dependOnClassesThat().resideInAPackage(in("store.."))
-                .because("features speak in their own words; only for raw keys these are the values of the store"));
-    }
-
-    @Test
-    void edgesOfKeysKnowOfTheStoreOnlyItsValues() {
-        Set<String> values = Set.of("Key", "Value", "KeyRange", "KeyValue", "KeyEvent", "KeyQuery", "Compare", "Txn",
-                "Operation",
-                "OperationResult", "CommandResult", "Revision", "LeaseId", "Lease", "StoreException");
-        DescribedPredicate<JavaClass> ofKeys = describe("values in which the feature kv speaks", type -> values
-                .contains(type.getBaseComponentType().getName().replace(in("store."), "").replaceFirst("\\$.*", "")));
-        check(noClasses().that().resideInAnyPackage(in("api.."), in("protocol..")).should()
-                .dependOnClassesThat(resideInAPackage(in("store..")).and(not(ofKeys)))
-                .because("an edge that wrote keys would go around access checks, limits and audit"));
-    }
-
-    @Test
-    void edgesDoNotKnowOneAnother() {
-        check(slices().matching(ROOT + ".api.(*)..").should().notDependOnEachOther()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("api.wire")))
-                .because("each feature's requests and responses change with it; only how records are made is shared"));
-        check(slices().matching(ROOT + ".protocol.(*)..").should().notDependOnEachOther()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(),
-                        resideInAnyPackage(in("protocol.port"), in("protocol.plugin")))
-                .because("each facade stands alone and can be switched off"));
-        check(noClasses().that().resideInAPackage(in("api..")).should().dependOnClassesThat()
-                .resideInAPackage(in("protocol..")).because("the native API owes nothing to rivals"));
-        check(noClasses().that().resideInAPackage(in("protocol..")).should().dependOnClassesThat()
-                .resideInAPackage(in("api.."))
-                .because("a facade speaks for the features, not through the native API"));
-    }
-
-    @Test
-    void theGroundOfProtocolsKnowsNoneOfThemAndNoFeature() {
-        check(classes().that().resideInAPackage(in("protocol")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        platformAnd(in("protocol"), in("argument"), in("cluster"), in("security"), in("problem"),
-                                in("admission"),
-                                "io.micrometer.core.."))
-                .because("who gets in is decided alike for every protocol and every transport"));
-        check(classes().that().resideInAPackage(in("protocol.port")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        platformAnd(in("protocol"), in("protocol.port"), in("security"), in("problem"), in("admission"),
-                                "io.micrometer.core..",
-                                "io.grpc..", "io.netty..", "javax.net.ssl.."))
-                .because("a port carries bytes, whatever they mean"));
-    }
-
-    @Test
-    void protocolsUseSpringOnlyToPlugIn() {
-        check(noClasses().that().resideInAPackage(in("protocol..")).and().resideOutsideOfPackage(in("protocol.plugin"))
-                .and().haveNameNotMatching(".*(Configuration|Properties)").should().dependOnClassesThat()
-                .resideInAnyPackage("org.springframework.context..", "org.springframework.beans..",
-                        "org.springframework.boot.context..", "org.springframework.stereotype..")
-                .because("handlers are plain objects, and the server scans only the classes named *Configuration"));
-    }
-
-    @Test
-    void protocolsLeaveConnectionsToThePort() {
-        check(noClasses().that().resideInAPackage(in("protocol..")).and().resideOutsideOfPackage(in("protocol.port"))
-                .should()
-                .dependOnClassesThat().resideInAnyPackage("io.netty.channel..", "io.grpc.netty..")
-                .because("bytes that go around the port are not counted, and so not bounded"));
-    }
-
-    @Test
-    void whatLiesBelowTheServletsKnowsNoFeatureAndNoEdgeKnowsIt() {
-        check(classes().that().resideInAPackage(in("jetty")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        platformAnd(in("jetty"), in("web"), in("problem"), in("admission"), "org.eclipse.jetty..",
-                                "javax.net.ssl..", "io.micrometer.core.."))
-                .because("it carries requests, whatever they mean"));
-        check(noClasses().that().resideOutsideOfPackages(in("jetty"), in("boot")).should().dependOnClassesThat()
-                .resideInAPackage(in("jetty")).because("no edge depends on which server carries it"));
     }
 
     @Test
@@ -467,52 +301,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyEdgesKnowHttp() {
-        check(noClasses().that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol..")))).should()
-                .dependOnClassesThat().resideInAnyPackage("org.springframework.web..", "org.springframework.http..")
-                .because("what the server does is the same through every protocol"));
-    }
-
-    @Test
-    void belowTheEdgesNobodyKnowsSpring() {
-        check(noClasses()
-                .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."), in("lifecycle"),
-                        in("cli"), in("doctor"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
-                .should().dependOnClassesThat().resideInAPackage("org.springframework..")
-                .because("core and features are plain objects, made by the composition root and by tests alike;"
-                        + " what applications make of configuration is asked of Spring Boot in one place"));
-    }
-
-    @Test
     void packagesFormNoCycles() {
         check(slices().matching(ROOT + ".(**)").should().beFreeOfCycles()
                 .because("packages of a cycle can only be understood, tested and changed together"));
-    }
-
-    @Test
-    void everyPackageIsNullMarked() {
-        List<String> unmarked = new ArrayList<>();
-        SERVER.getPackage(ROOT).traversePackageTree(_ -> true, (JavaPackage found) -> {
-            if (!found.getClasses().isEmpty() && !found.isAnnotatedWith(NullMarked.class)) {
-                unmarked.add(found.getName());
-            }
-        });
-
-        assertThat(unmarked).as("packages without @NullMarked in their package-info, which is not inherited").isEmpty();
-    }
-
-    @Test
-    void nothingIsInjectedIntoFields() {
-        check(NO_CLASSES_SHOULD_USE_FIELD_INJECTION
-                .because("an object that is made without what it needs is wrong until somebody else repairs it"));
-    }
-
-    @Test
-    void namesSayWhatAClassIs() {
-        check(noClasses().should().haveSimpleNameEndingWith("Utils").orShould().haveSimpleNameEndingWith("Util")
-                .orShould()
-                .haveSimpleNameEndingWith("Helper").orShould().haveSimpleNameEndingWith("Constants").orShould()
-                .haveSimpleNameEndingWith("Manager").orShould().haveSimpleNameEndingWith("Misc")
-                .because("such a name has room for anything, and is given when nobody knew what belongs together"));
     }
 }
