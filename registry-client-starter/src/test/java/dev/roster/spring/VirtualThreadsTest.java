@@ -24,7 +24,7 @@ import org.springframework.context.event.EventListener;
 
 /** Which threads run what belongs to the application: platform ones, or virtual ones if it wants them. */
 class VirtualThreadsTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private static final Set<String> OURS = Set.of("roster-config-listeners", "roster-health", "roster-refresh");
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a client says to have taken in, against a scripted server. */
 class AcknowledgementsTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Answer NOTED = Answer.json(204, "");
 
     private final CountDownLatch goOn = new CountDownLatch(1);

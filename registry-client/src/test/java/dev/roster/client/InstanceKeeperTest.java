@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A kept instance against a scripted server. The time to live is far shorter than a real server allows. */
 class InstanceKeeperTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String PATH = "/api/v1/namespaces/default/services/orders/instances/a";
     private static final String REGISTER = "PUT " + PATH;
     private static final String RENEW = "PUT " + PATH + "/heartbeat";

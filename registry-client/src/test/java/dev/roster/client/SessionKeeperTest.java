@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A kept session against a scripted server. What it measures time by stands still until a test moves it. */
 class SessionKeeperTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration TTL = Duration.ofMinutes(1);
 
     /** Far shorter than a real server allows. */

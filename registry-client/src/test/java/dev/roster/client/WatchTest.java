@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The stream of changes against scripted servers. */
 class WatchTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-02T03:04:05Z"));

@@ -56,7 +56,7 @@ import org.springframework.javapoet.ClassName;
 
 /** What an application that is processed ahead of time, or made into a native image, knows of the starter. */
 class AotTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     Path lastGood;

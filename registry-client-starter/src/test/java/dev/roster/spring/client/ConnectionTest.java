@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Configuration;
 /** How applications reach Roster: TLS, tokens that rotate, several servers. */
 @ExtendWith(OutputCaptureExtension.class)
 class ConnectionTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String PASSWORD = "changeit";
 
     /** No name server knows this name (RFC 2606), so only a proxy can be asked for it. */

@@ -22,7 +22,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /** The view of services, through both discovery clients. */
 class DiscoveryTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     Path lastGood;

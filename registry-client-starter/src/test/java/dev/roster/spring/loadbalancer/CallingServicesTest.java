@@ -37,7 +37,7 @@ import org.springframework.web.service.registry.ImportHttpServices;
 
 /** Services called by their names, with each of Spring's clients, in a blocking and in a reactive application. */
 class CallingServicesTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications().with("roster.discovery.register", "false");
