@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server of a release, built once from the history of this repository and kept below {@code target}.
+ * The server of a release, built once from the history of this repository and kept by its commit in {@code
+ * .roster/released}, which {@code mvn clean} leaves alone.
  *
  * <p>{@code -Droster.released.commit} selects one release for the tests that otherwise run with each. {@code
  * -Droster.released.jar} names a ready jar of that release, or of the oldest if none is selected.
@@ -148,7 +149,7 @@ public enum ReleasedServer {
     }
 
     private Path home() {
-        return Path.of("target", "released", toString()).toAbsolutePath();
+        return Path.of("..", ".roster", "released", toString()).toAbsolutePath().normalize();
     }
 
     private Path log() {
