@@ -35,12 +35,13 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /** The console on a real server, where values are absent that a fake has: none of its pages fails, whatever is asked. */
 class ConsolePagesTest extends ServerTest {
     private static final String NAMESPACE = "console-pages";
+    private static final String EMPTY_NAMESPACE = "console-empty";
     private static final String HERE = "/api/v1/namespaces/" + NAMESPACE;
     private static final Pattern VARIABLE = Pattern.compile("\\{([^:}]+)[^}]*}");
     private static final Pattern TOKEN = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]*)\"");
 
     /** What pages are about, in every state that there is. */
-    private static final Map<String, List<String>> VALUES = Map.of("ns", List.of(NAMESPACE, "console-empty"), "service",
+    private static final Map<String, List<String>> VALUES = Map.of("ns", List.of(NAMESPACE, EMPTY_NAMESPACE), "service",
             List.of("lasting", "failing", "defined", "nobody"), "item",
             List.of("plain", "deleted", "restored", "gray", "promoted", "secret", "never"), "version",
             List.of("1", "2", "3", "99"), "user", List.of("admin", "nobody"), "name",
@@ -49,6 +50,9 @@ class ConsolePagesTest extends ServerTest {
             "holder",
             List.of("user:admin", "group:team", "nobody"), "application", List.of("orders", "nobody"));
 
+    /** A usual query and an odd one. */
+    private static final List<String> QUERIES = List.of("?from=1&to=2&name=gray&version=1&key=a/b",
+            "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00");
     private static final List<String> ODD_VALUES = List.of("", "x", "-1", "99999999999999999999", "%00", "%EF%BB%BF",
             "..", "a%2Fb", "%7Bx%7D", "yaml", "YAML", "x".repeat(3000));
 
@@ -56,6 +60,16 @@ class ConsolePagesTest extends ServerTest {
 
     @Autowired
     private RequestMappingHandlerMapping requestMappingHandlerMapping;
+
+    private int combinations;
+
+    /**
+     * Selects every fifth combination; {@link ConsolePagesIT} selects all. Each page is shown in each state anyway, and
+     * each form is sent empty.
+     */
+    boolean sampled() {
+        return combinations++ % 5 == 0;
+    }
 
     @Test
     void showsWhateverIsThere() {
@@ -65,8 +79,10 @@ class ConsolePagesTest extends ServerTest {
 
         List<String> failed = new ArrayList<>();
         for (String page : pages()) {
-            for (String query : List.of("?from=1&to=2&name=gray&version=1&key=a/b",
-                    "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00")) {
+            if (page.contains(EMPTY_NAMESPACE) && isAboutOneThing(page) && !sampled()) {
+                continue;
+            }
+            for (String query : sampled() ? QUERIES : QUERIES.subList(0, 1)) {
                 HttpResponse<String> shown = open(get(page + query));
                 boolean isPage = shown.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
                 if (shown.statusCode() >= 500 || (isPage && shown.body().contains("??"))) {
@@ -84,6 +100,11 @@ class ConsolePagesTest extends ServerTest {
                 .contains("Published after a gray release");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/access/who?role=READER&kind=ITEMS&things=ab")).body())
                 .contains("in all namespaces", "in the whole namespace").doesNotContain("admin everywhere");
+    }
+
+    /** Tells a page of one service or item from a list: in the empty namespace those are all "not found". */
+    private static boolean isAboutOneThing(String page) {
+        return page.contains("/services/") || page.contains("/configs/");
     }
 
     /** What the content security policy would block, and what leaves a screen reader at a loss. */
@@ -127,6 +148,9 @@ class ConsolePagesTest extends ServerTest {
         List<String> failed = new ArrayList<>();
         for (String form : forms) {
             for (String value : ODD_VALUES) {
+                if (!sampled() && !value.isEmpty()) {
+                    continue;
+                }
                 String body = fields.stream().map(field -> field + "=" + value).collect(Collectors.joining("&"));
                 String filled = "_csrf=" + token + "&" + body;
                 for (String sent : value.isEmpty() ? List.of("_csrf=" + token, filled) : List.of(filled)) {

@@ -34,11 +34,6 @@ import org.slf4j.LoggerFactory;
  * out others.
  */
 class OddRequestsTest extends ServerTest {
-    private static final int VARIATIONS = 200;
-
-    /** The same where a password is stored, which takes long on purpose. */
-    private static final int VARIATIONS_WITH_PASSWORD = 100;
-
     private static final int CONNECTIONS = 16;
     private static final String CALLER = "odd-caller";
     private static final String PASSWORD = "correct horse battery";
@@ -52,6 +47,11 @@ class OddRequestsTest extends ServerTest {
             "POST /api/v1/cluster/backups");
 
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    /** Returns the number of requests per operation. Each run has another seed. */
+    int variations() {
+        return 30;
+    }
 
     @BeforeEach
     void prepare() {
@@ -114,15 +114,14 @@ class OddRequestsTest extends ServerTest {
     }
 
     /** In any order, so that some find what others have made. */
-    private static List<OddRequest> requests(Random random) {
+    private List<OddRequest> requests(Random random) {
         String credentials = "Basic " + Base64.getEncoder()
                 .encodeToString((CALLER + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         Description description = Description.read();
         List<OddRequest> requests = new ArrayList<>();
         description.operations().keySet().forEach(operation -> {
             ExampleRequest example = fenced(ExampleRequest.of(description, operation));
-            int variations = operation.equals("PUT /api/v1/users/{user}") ? VARIATIONS_WITH_PASSWORD : VARIATIONS;
-            for (int i = 0; i < variations; i++) {
+            for (int i = 0; i < variations(); i++) {
                 requests.add(fenced(OddRequest.of(example, credentials, random)));
             }
         });

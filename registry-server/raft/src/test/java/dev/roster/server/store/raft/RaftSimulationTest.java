@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Real members under {@link RandomFaults}, checked for safety throughout and for the liveness of every member at the end.
  *
  * <p>{@code -Droster.simulation.seed} is the first seed, {@code -Droster.simulation.seeds} how many are run from there on. The
- * default is seeds 1 to 20.
+ * default is seeds 1 to 4; {@link RaftSimulationIT} runs more.
  */
 @Simulated
 class RaftSimulationTest {
@@ -30,6 +30,10 @@ class RaftSimulationTest {
     private long acknowledged;
     private long slowestRecovery;
 
+    int defaultSeeds() {
+        return 4;
+    }
+
     private static long firstSeed() {
         return Long.getLong("roster.simulation.seed", 1);
     }
@@ -37,7 +41,7 @@ class RaftSimulationTest {
     @Test
     void staysSafeAndEveryMemberRecovers(@TempDir Path directory) {
         long first = firstSeed();
-        int seeds = Integer.getInteger("roster.simulation.seeds", 20);
+        int seeds = Integer.getInteger("roster.simulation.seeds", defaultSeeds());
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {

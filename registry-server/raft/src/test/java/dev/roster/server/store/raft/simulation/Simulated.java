@@ -1,6 +1,7 @@
 package dev.roster.server.store.raft.simulation;
 
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
+@Inherited
 @ExtendWith(Simulated.Interceptor.class)
 public @interface Simulated {
 
@@ -32,7 +34,8 @@ public @interface Simulated {
             invocation.skip();
             Class<?> type = LOADER.loadClass(call.getTargetClass().getName());
             Constructor<?> constructor = type.getDeclaredConstructor();
-            Method test = type.getDeclaredMethod(call.getExecutable().getName(),
+            Method test = LOADER.loadClass(call.getExecutable().getDeclaringClass().getName()).getDeclaredMethod(
+                    call.getExecutable().getName(),
                     call.getExecutable().getParameterTypes());
             constructor.setAccessible(true);
             test.setAccessible(true);
