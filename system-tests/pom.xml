@@ -571,6 +571,10 @@
                         <!-- Written by the chart's tests; nobody's own cluster is ever asked. -->
                         <KUBECONFIG>${project.build.directory}/kubeconfig</KUBECONFIG>
                     </environmentVariables>
+                    <properties>
+                        <!-- The launcher's tests sleep most of the time. -->
+                        <configurationParameters>junit.jupiter.execution.parallel.config.fixed.parallelism=6</configurationParameters>
+                    </properties>
                     <systemPropertyVariables>
                         <roster.version>${project.version}</roster.version>
                     </systemPropertyVariables>

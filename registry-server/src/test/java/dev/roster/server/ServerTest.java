@@ -74,7 +74,7 @@ public abstract class ServerTest {
     @BeforeEach
     void waitForTheFirstAdmin() {
         Path file = DATA.resolve("admin-password");
-        Awaitility.await("the first admin is made on a thread of its own").atMost(PATIENCE)
+        Awaitility.await("the first admin is made on a thread of its own").atMost(PATIENCE).pollDelay(Duration.ZERO)
                 .until(() -> Files.exists(file) && send(get("/actuator/health/readiness")).statusCode() == 200);
         try {
             adminPassword = Files.readString(file).strip();

@@ -21,6 +21,9 @@ final class LauncherProject implements AutoCloseable {
     private static final Path REAL = Path.of("..").toAbsolutePath().normalize();
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    /** A process that is started while a script is written inherits the open file, and the script cannot be run (ETXTBSY). */
+    private static final Object SCRIPTS = new Object();
+
     private final Path folder;
     private final List<Process> started = new ArrayList<>();
 
@@ -77,7 +80,9 @@ final class LauncherProject implements AutoCloseable {
         try {
             var target = folder.resolve(file);
             Files.createDirectories(target.getParent());
-            Files.copy(REAL.resolve(file), target);
+            synchronized (SCRIPTS) {
+                Files.copy(REAL.resolve(file), target);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -94,7 +99,9 @@ final class LauncherProject implements AutoCloseable {
     }
 
     void script(String file, String commands) {
-        write(file, "#!/bin/sh\n" + commands);
+        synchronized (SCRIPTS) {
+            write(file, "#!/bin/sh\n" + commands);
+        }
         if (!folder.resolve(file).toFile().setExecutable(true)) {
             throw new IllegalStateException(file + " cannot be made executable");
         }
@@ -136,11 +143,17 @@ final class LauncherProject implements AutoCloseable {
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().remove("ROSTER_DATA");
         try {
-            var process = builder.start();
+            var process = spawn(builder);
             started.add(process);
             return new Running(process, output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Process spawn(ProcessBuilder builder) throws IOException {
+        synchronized (SCRIPTS) {
+            return builder.start();
         }
     }
 
@@ -192,8 +205,7 @@ final class LauncherProject implements AutoCloseable {
         /** Sends a signal, by its name without SIG. */
         void signal(String name) {
             try {
-                new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid()).inheritIO().start()
-                        .waitFor();
+                spawn(new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid()).inheritIO()).waitFor();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (InterruptedException e) {

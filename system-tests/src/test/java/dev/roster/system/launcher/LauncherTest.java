@@ -15,12 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/roster} as its callers see it: what it starts, when it builds, what it says, and how it ends. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
+@Execution(ExecutionMode.CONCURRENT)
 class LauncherTest {
 
     @TempDir
@@ -278,7 +281,7 @@ class LauncherTest {
         assertThat(project.run("cluster", "replace", "member-2").exitCode()).isZero();
 
         cluster.awaitOutput("member-2 has been stopped");
-        await().untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
                 .contains("--server.port=7410", "--info.place=two words"));
         assertThat(project.run("stop").output()).contains("stopping member-2");
     }
@@ -293,7 +296,7 @@ class LauncherTest {
 
         project.write("elsewhere/join-token", "token");
         project.run("cluster", "replace", "member-2");
-        await().untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(project.read(".roster/run/member-2.log"))
                 .contains("--roster.data-dir=elsewhere/member-2"));
     }
 

@@ -104,7 +104,7 @@ class ItemChangesTest {
 
     @Test
     void boundsTheContentOfAllChanges() {
-        String large = "x: " + "y".repeat(800 * 1024);
+        String large = "x: " + ("y".repeat(1023) + " ").repeat(800);
 
         assertInvalid(List.of(publish("a", large, NEW), publish("b", large, NEW)),
                 2 * large.length() + " bytes of content");

@@ -127,9 +127,10 @@ class EffectiveConfigsTest {
 
     @Test
     void boundsItsAnswers() {
-        put(NamespaceName.DEFAULT, "orders", DocumentFormat.YAML,
-                "a: &a " + "x".repeat(1_000_000) + "\nb: [*a, *a, *a]\n");
-        put(NamespaceName.DEFAULT, "orders-eu", DocumentFormat.YAML, "c: " + "x".repeat(1_000_000));
+        // With blanks, since the parser's time grows with the square of a word's length.
+        String million = "x".repeat(1000) + (" " + "x".repeat(999)).repeat(999);
+        put(NamespaceName.DEFAULT, "orders", DocumentFormat.YAML, "a: &a " + million + "\nb: [*a, *a, *a]\n");
+        put(NamespaceName.DEFAULT, "orders-eu", DocumentFormat.YAML, "c: " + million);
         put(NamespaceName.DEFAULT, "orders-prod", DocumentFormat.JSON, "{\"z\": [" + "0,".repeat(30_000) + "0]}");
 
         EffectiveConfig config = configs.get(READER, target("orders", "eu", "prod"), "", null);
