@@ -69,7 +69,7 @@ class FederationConfiguration {
         return new ChangeExport(store, topology, () -> cluster.state().cluster(), reauthorization, contacts, PATIENCE);
     }
 
-    /** Two jobs run even without settings: the leader removes what earlier settings left in the store. */
+    /** Without settings, two jobs still run until the leader has removed what earlier settings left in the store. */
     @Bean
     JobList federationJobs(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
             LastContacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
@@ -79,16 +79,20 @@ class FederationConfiguration {
         Lock turn = new ReentrantLock(true);
         List<Job> jobs = new ArrayList<>();
         jobs.add(Job.loop("federation-links", PAUSE, () -> {
-            links.round(cluster.state().isLedByMember());
+            links.round();
             return false;
-        }).onlyIf(() -> cluster.state().caughtUp()));
+        }).leaderOnly().onlyIf(() -> cluster.state().caughtUp() && links.isInUse()).whenSkipped(() -> {
+            if (cluster.state().caughtUp()) {
+                links.listen();
+            }
+        }));
         Failover failover = new Failover(store, turn, topology, clock);
         jobs.add(Job.loop("federation-failover", PAUSE, () -> {
             if (!failover.round()) {
                 failover.awaitChange(PAUSE);
             }
             return true;
-        }).leaderOnly().onlyIf(canWrite).whenSkipped(failover::rest));
+        }).leaderOnly().onlyIf(() -> canWrite.getAsBoolean() && links.isInUse()).whenSkipped(failover::rest));
         for (int i = 0; i < topology.follows().size(); i++) {
             Topology.Source source = topology.follows().get(i);
             Link link = new Link(store, random::nextLong, turn, Objects.requireNonNull(topology.name()), source,

@@ -8,13 +8,16 @@ import dev.roster.server.job.Job;
 import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.kv.consul.Entries;
 import dev.roster.server.kv.consul.EntryEdits;
 import dev.roster.server.kv.consul.EntrySessions;
 import dev.roster.server.kv.consul.SessionReaper;
 import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.kv.znodes.Znodes;
+import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.zookeeper.ZooKeeperProperties;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.settings.ProtocolProperties;
@@ -24,14 +27,16 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The stored state of Consul, ZooKeeper and etcd v2, and the jobs that expire and mirror it. They exist even where the
- * protocol is off, because that member may become the leader of others that serve it.
+ * The stored state of Consul, ZooKeeper and etcd v2, and the jobs that expire and mirror it. Where a protocol
+ * is off, its jobs run only if the store has its data: other members may serve it, or it may have been on earlier.
  */
 @Configuration(proxyBeanMethods = false)
 class ForeignStateConfiguration {
@@ -40,10 +45,24 @@ class ForeignStateConfiguration {
 
     private final NamespaceName consulNamespace;
     private final ZooKeeperProperties zookeeper;
+    private final BooleanSupplier consulInUse;
+    private final BooleanSupplier zookeeperInUse;
+    private final BooleanSupplier etcdInUse;
 
-    ForeignStateConfiguration(ProtocolProperties protocols) {
+    ForeignStateConfiguration(ProtocolProperties protocols, Store store) {
         this.consulNamespace = new NamespaceName(protocols.consul().namespace());
         this.zookeeper = protocols.zookeeper();
+        Set<Protocol> enabled = protocols.protocols().keySet();
+        this.consulInUse = inUse(enabled.contains(Protocol.CONSUL), store, consulNamespace, Tree.Kind.CONSUL);
+        this.zookeeperInUse = inUse(enabled.contains(Protocol.ZOOKEEPER), store,
+                new NamespaceName(zookeeper.namespace()), Tree.Kind.ZOOKEEPER);
+        this.etcdInUse = inUse(enabled.contains(Protocol.ETCD), store, new NamespaceName(protocols.etcd().namespace()),
+                Tree.Kind.ETCD_V2);
+    }
+
+    private static BooleanSupplier inUse(boolean enabled, Store store, NamespaceName namespace, Tree.Kind kind) {
+        Tree tree = Tree.of(namespace, kind);
+        return () -> enabled || tree.hasOwnKeys(store.view());
     }
 
     @Bean
@@ -68,13 +87,14 @@ class ForeignStateConfiguration {
         SessionReaper reaper = new SessionReaper(store, sessions,
                 (node, check) -> checks.isEmpty() || checks.get().isHealthy(node, check), Thread::startVirtualThread,
                 meters);
-        return Job.every("consul-sessions", Duration.ofMillis(200), reaper::reap).leaderOnly()
+        return Job.every("consul-sessions", Duration.ofMillis(200), reaper::reap).leaderOnly().onlyIf(consulInUse)
                 .whenSkipped(reaper::reset);
     }
 
     @Bean
     Job tombstoneJob(Entries entries) {
-        return Job.every("consul-tombstones", Duration.ofSeconds(5), entries::mergeTombstones).leaderOnly();
+        return Job.every("consul-tombstones", Duration.ofSeconds(5), entries::mergeTombstones).leaderOnly()
+                .onlyIf(consulInUse);
     }
 
     @Bean
@@ -86,6 +106,7 @@ class ForeignStateConfiguration {
     }
 
     @Bean
+    @ConditionalOnProtocol(Protocol.ZOOKEEPER)
     Job znodeWatchJob(Znodes znodes) {
         return Job.every("znode-watches", Duration.ofMillis(200), znodes::advance);
     }
@@ -93,12 +114,14 @@ class ForeignStateConfiguration {
     @Bean
     Job ephemeralZnodeJob(Znodes znodes) {
         return Job.every("ephemeral-znodes", Duration.ofMillis(200), znodes.reaper()::reapEphemerals).leaderOnly()
+                .onlyIf(zookeeperInUse)
                 .whenSkipped(znodes.reaper()::reset);
     }
 
     @Bean
     Job idleZnodeJob(Znodes znodes) {
-        return Job.every("idle-znodes", zookeeper.containerCheckInterval(), znodes.reaper()::reapIdle).leaderOnly();
+        return Job.every("idle-znodes", zookeeper.containerCheckInterval(), znodes.reaper()::reapIdle).leaderOnly()
+                .onlyIf(zookeeperInUse);
     }
 
     @Bean
@@ -111,6 +134,7 @@ class ForeignStateConfiguration {
             @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
         DiscoveryMirror mirror = new DiscoveryMirror(store, znodes, roots, catalog, executor, meters);
         return Job.every("discovery-mirror", Duration.ofMillis(200), mirror::reconcile).leaderOnly()
+                .onlyIf(zookeeperInUse)
                 .whenSkipped(mirror::reset);
     }
 
@@ -125,6 +149,6 @@ class ForeignStateConfiguration {
     @Bean
     Job nodeExpiryJob(NodeTree tree, ClusterView cluster) {
         return Job.every("etcd-v2-expiry", Duration.ofMillis(200), () -> tree.expire(cluster.state().term()))
-                .leaderOnly().whenSkipped(tree::resetExpiry);
+                .leaderOnly().onlyIf(etcdInUse).whenSkipped(tree::resetExpiry);
     }
 }

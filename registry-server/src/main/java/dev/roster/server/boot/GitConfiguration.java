@@ -1,6 +1,5 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Upstream;
 import dev.roster.server.config.git.GitAccess;
@@ -73,10 +72,10 @@ class GitConfiguration {
     }
 
     @Bean
-    Job gitJob(Store store, GitAccess access, GitFetcher fetcher, ClusterView cluster, InstantSource clock,
+    Job gitJob(Store store, GitAccess access, GitFetcher fetcher, InstantSource clock,
             GitMetrics metrics) {
-        GitPoller poller = new GitPoller(store, access, fetcher, () -> cluster.state().isLedByMember(),
+        GitPoller poller = new GitPoller(store, access, fetcher,
                 fetch -> Thread.ofPlatform().daemon().name("git-fetch").start(fetch), clock, metrics);
-        return Job.every("git-poller", Duration.ofMillis(500), poller::round);
+        return Job.every("git-poller", Duration.ofMillis(500), poller::round).leaderOnly().whenSkipped(poller::observe);
     }
 }

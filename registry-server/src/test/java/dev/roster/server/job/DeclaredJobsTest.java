@@ -18,7 +18,7 @@ class DeclaredJobsTest extends ServerTest {
     void onlyTheLeaderRunsJobsThatWriteForTheWholeCluster() {
         assertThat(jobs).filteredOn(job -> job.leaderOnly).map(job -> job.name).contains("audit-seal",
                 "consul-sessions", "consul-tombstones", "discovery-mirror", "ephemeral-znodes", "etcd-v2-expiry",
-                "gray-releases", "idle-znodes", "key-rotation");
+                "git-poller", "gray-releases", "idle-znodes", "key-rotation");
     }
 
     @Test
@@ -28,13 +28,16 @@ class DeclaredJobsTest extends ServerTest {
     }
 
     @Test
-    void prometheusSeesJobsOfEveryPhaseSucceed() {
+    void prometheusSeesJobsSucceedOrBeSkipped() {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             String metrics = send(withToken(get("/actuator/prometheus"), adminToken())).body();
-            for (String job : List.of("audit-flush", "audit-seal", "federation-links")) {
+            for (String job : List.of("audit-flush", "audit-seal")) {
                 assertThat(metrics).contains("roster_job_failures_total{name=\"" + job + "\"}")
                         .containsPattern("roster_job_last_success_seconds\\{name=\"" + job + "\"} [1-9]");
             }
+            assertThat(metrics).as("this server has no links").contains(
+                    "roster_job_last_success_seconds{name=\"federation-links\"} NaN",
+                    "roster_job_last_success_seconds{name=\"federation-failover\"} NaN");
         });
     }
 }

@@ -148,6 +148,11 @@ public final class Tree {
         return Key.of(path + "!" + name);
     }
 
+    /** Returns whether the store has internal records of the tree, as it does once a protocol has written to it. */
+    public boolean hasOwnKeys(ReadView view) {
+        return !view.read(KeyRange.prefix(own("")), 1).keys().isEmpty();
+    }
+
     /** Converts a key to a store key; rejects one that is too long with {@link InvalidArgumentException}. */
     public Key stored(Key key) {
         return prefix.concat(KeyLimits.checked(key));

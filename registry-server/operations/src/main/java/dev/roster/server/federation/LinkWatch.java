@@ -25,13 +25,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the state of links. The leader stores when one breaks or recovers, so that the time survives restarts. Call
- * {@link #round} from one thread; the rest is thread-safe.
+ * {@link #round} and {@link #listen} from one thread; the rest is thread-safe.
  */
 public final class LinkWatch {
     /** Silence up to one long poll plus the exchange between members does not count as lag. */
@@ -54,16 +55,29 @@ public final class LinkWatch {
         this.clock = clock;
     }
 
-    /** Call this every second once this member is serving. */
-    public void round(boolean leads) {
+    /** Returns whether links are configured, or earlier settings have left something to remove. */
+    public boolean isInUse() {
+        ReadView view = store.view();
+        return !topology.partners().isEmpty()
+                || Stream.of(FederationKeys.links(), FederationKeys.copies(), FederationKeys.failovers())
+                        .anyMatch(range -> !view.read(range, 1).keys().isEmpty());
+    }
+
+    /** Collects the contacts of the other members. For a follower, every second once it is serving. */
+    public void listen() {
         if (!topology.partners().isEmpty()) {
             begin = Objects.requireNonNullElseGet(begin, contacts::nanoTime);
             contacts.askMembers();
-            if (leads && agree()) {
-                topology.partners().forEach(this::note);
-            }
         }
-        if (leads && !DataVersion.FEDERATION.isAfter(store.dataVersion())) {
+    }
+
+    /** Listens, and then stores what has changed. For the leader. */
+    public void round() {
+        listen();
+        if (!topology.partners().isEmpty() && agree()) {
+            topology.partners().forEach(this::note);
+        }
+        if (!DataVersion.FEDERATION.isAfter(store.dataVersion())) {
             dropWhatIsNotConfigured();
         }
     }

@@ -48,7 +48,7 @@ class LinkWatchTest {
         assertThat(east.local.revision()).isEqualTo(revision);
         LinkWatch restarted = new LinkWatch(east.store, east.topology,
                 new LastContacts(new FakePeers().join("m1"), () -> 0), east.local.clock);
-        restarted.round(true);
+        restarted.round();
         assertThat(restarted.link(Partner.followed("west"))).isEqualTo(east.first().link());
 
         east.cut.clear();
@@ -56,6 +56,19 @@ class LinkWatchTest {
         assertThat(east.first().link()).isEqualTo(
                 new DataCenterLink("west", State.CONNECTED, east.local.clock.instant(), Duration.ZERO, Duration.ZERO,
                         null));
+    }
+
+    @Test
+    void isInUseWithoutSettingsUntilTheLeftoversAreGone() {
+        east.settle();
+        LinkWatch unlinked = new LinkWatch(east.store, new Topology("east", List.of(), Map.of(), Site.BROKEN_AFTER),
+                new LastContacts(new FakePeers().join("m1"), () -> 0), east.local.clock);
+
+        unlinked.listen();
+        assertThat(unlinked.isInUse()).isTrue();
+        unlinked.round();
+        assertThat(unlinked.isInUse()).isFalse();
+        assertThat(east.watch.isInUse()).as("with settings").isTrue();
     }
 
     @Test
@@ -83,14 +96,14 @@ class LinkWatchTest {
         Instant heard = west.local.clock.instant();
 
         asked.heard(EAST, Duration.ofMillis(20), List.of());
-        leader.round(true);
+        leader.round();
         assertThat(leader.link(EAST)).isEqualTo(
                 new DataCenterLink("east", State.CONNECTED, heard, Duration.ZERO, Duration.ofMillis(20), null));
 
         nanos.addAndGet(Duration.ofSeconds(30).toNanos());
         west.local.clock.advance(Duration.ofSeconds(30));
         assertThat(leader.link(EAST).state()).as("without a leader, too").isEqualTo(State.BROKEN);
-        leader.round(true);
+        leader.round();
         assertThat(leader.link(EAST).since()).isEqualTo(heard);
     }
 }

@@ -144,7 +144,7 @@ final class Site implements AutoCloseable {
             source.configs().keySet().forEach(
                     from -> promotions.add(new Promotion(store, sets, new AuditLog(), local.clock, source, from)));
         });
-        watch.round(true);
+        watch.round();
     }
 
     Link link(Site other, Remote remote) {
@@ -175,7 +175,7 @@ final class Site implements AutoCloseable {
     /** Does all that a leader does, until nothing is left. */
     void settle() {
         repeat(this::ask);
-        watch.round(true);
+        watch.round();
         // Not by its cursor, which hears of a change a moment later.
         failover.rest();
         repeat(failover::round);

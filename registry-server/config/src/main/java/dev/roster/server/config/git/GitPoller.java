@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +34,6 @@ public final class GitPoller {
     private final Store store;
     private final GitAccess access;
     private final GitFetcher fetcher;
-    private final BooleanSupplier leads;
     private final Executor threads;
     private final InstantSource clock;
     private final GitMetrics metrics;
@@ -47,35 +45,41 @@ public final class GitPoller {
      *
      * @param threads runs the fetches, so that a hanging repository blocks no other
      */
-    public GitPoller(Store store, GitAccess access, GitFetcher fetcher, BooleanSupplier leads, Executor threads,
-            InstantSource clock,
+    public GitPoller(Store store, GitAccess access, GitFetcher fetcher, Executor threads, InstantSource clock,
             GitMetrics metrics) {
         this.store = store;
         this.access = access;
         this.fetcher = fetcher;
-        this.leads = leads;
         this.threads = threads;
         this.clock = clock;
         this.metrics = metrics;
     }
 
-    /** Starts the fetches that are due, longest waiting first. Call from one thread. */
+    /** Starts the fetches that are due, longest waiting first. For the leader; call from one thread. */
     public void round() {
         Set<NamespaceName> busy = Set.copyOf(running);
         ReadView view = store.view();
         List<NamespaceName> following = GitMark.following(view);
+        Map<NamespaceName, Fetch> last = observe(view, following);
+        List<NamespaceName> due = following.stream()
+                .filter(one -> !busy.contains(one) && !resting.containsKey(one) && isDue(view, one, last.get(one)))
+                .sorted(Comparator.comparingLong(one -> last.containsKey(one) ? last.get(one).asOf() : 0)).toList();
+        fillTurns(due, busy, one -> wasUnreachable(last.get(one)));
+    }
+
+    /** Updates the metrics and drops what is kept for former repositories. For a follower, in place of a round. */
+    public void observe() {
+        ReadView view = store.view();
+        var _ = observe(view, GitMark.following(view));
+    }
+
+    private Map<NamespaceName, Fetch> observe(ReadView view, List<NamespaceName> following) {
         Map<NamespaceName, Fetch> last = new HashMap<>();
         following.forEach(namespace -> Fetch.find(view, namespace).ifPresent(fetch -> last.put(namespace, fetch)));
         metrics.show(following.size(), (int) last.values().stream().filter(fetch -> fetch.failure() != null).count());
         access.keepOnly(following);
         resting.values().removeIf(since -> hasPassed(REST, since));
-        if (!following.isEmpty() && leads.getAsBoolean()) {
-            List<NamespaceName> due = following.stream()
-                    .filter(one -> !busy.contains(one) && !resting.containsKey(one) && isDue(view, one, last.get(one)))
-                    .sorted(Comparator.comparingLong(one -> last.containsKey(one) ? last.get(one).asOf() : 0))
-                    .toList();
-            fillTurns(due, busy, one -> wasUnreachable(last.get(one)));
-        }
+        return last;
     }
 
     private void fillTurns(List<NamespaceName> due, Set<NamespaceName> busy, Predicate<NamespaceName> unreachable) {

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class GitFetcherTest extends GitFixture {
@@ -161,8 +160,7 @@ class GitFetcherTest extends GitFixture {
 
     @Test
     void theLeaderPollsWhenItIsDueAndLosesNoWebhookThatComesDuringAFetch() {
-        AtomicBoolean leads = new AtomicBoolean();
-        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, leads::get, Runnable::run,
+        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, Runnable::run,
                 local.clock, metrics);
         set(settings(host.httpUrl(), "", Edits.REFUSE), new GitCredentials.Update(null, null, "sixteen characters"));
         host.commit(Map.of("orders.yml", "a: 1"));
@@ -170,10 +168,9 @@ class GitFetcherTest extends GitFixture {
             host.commit(Map.of("orders.yml", "a: 2"));
             new GitWebhooks(local.store, vault, metrics).requestFetch(HERE);
         });
-        poller.round();
+        poller.observe();
         assertThat(items()).isEmpty();
 
-        leads.set(true);
         poller.round();
         poller.round();
         assertThat(items()).containsEntry("orders", "a: 2");
@@ -204,7 +201,7 @@ class GitFetcherTest extends GitFixture {
         host.commit(Map.of("orders.yml", "a: 2"));
         local.pass(Duration.ofMinutes(1));
         List<Runnable> begun = new ArrayList<>();
-        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, () -> true, begun::add,
+        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, begun::add,
                 local.clock, metrics);
 
         poller.round();
