@@ -43,6 +43,12 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     }
 
     @Test
+    void whatAnyPackageMayUseKnowsNothing() {
+        check(classes().that().resideInAnyPackage(in("platform"), in("file")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd()).because("it would otherwise be a way around every other rule"));
+    }
+
+    @Test
     void argumentsKnowNothing() {
         check(classes().that().resideInAPackage(in("argument")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("argument")))

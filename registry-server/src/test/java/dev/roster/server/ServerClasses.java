@@ -17,7 +17,8 @@ final class ServerClasses {
             .withImportOption(location -> !location.contains("-tests.jar")).importPackages(ROOT);
 
     /** What any package may use. */
-    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..");
+    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..",
+            in("platform"), in("file"));
 
     private ServerClasses() {}
 

@@ -6,6 +6,7 @@ import dev.roster.client.TokenFile;
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.settings.AgentProperties;
+import dev.roster.server.settings.CaFile;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,9 +23,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.NestedExceptionUtils;
 
 /** The tokens, CAs, folders and addresses that the agent's settings name. An unusable one fails the start. */
@@ -92,10 +90,7 @@ final class AgentEnvironment {
                 .connectTimeout(CONNECT_TIMEOUT);
         try {
             if (caFile != null) {
-                client.sslContext(SslBundle
-                        .of(new PemSslStoreBundle(null,
-                                PemSslStoreDetails.forCertificate(Files.readString(Path.of(caFile)))))
-                        .createSslContext());
+                client.sslContext(CaFile.trust(Path.of(caFile)));
             }
         } catch (IOException | IllegalStateException | IllegalArgumentException e) {
             throw new StartRefusedException(

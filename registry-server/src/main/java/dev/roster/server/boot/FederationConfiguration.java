@@ -19,6 +19,7 @@ import dev.roster.server.federation.Topology;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.settings.CaFile;
 import dev.roster.server.settings.FederationProperties;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
@@ -36,9 +37,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -123,8 +121,7 @@ class FederationConfiguration {
         String caFile = other.caFile();
         if (caFile != null) {
             try {
-                client.sslContext(SslBundle.of(new PemSslStoreBundle(null,
-                        PemSslStoreDetails.forCertificate(Files.readString(Path.of(caFile))))).createSslContext());
+                client.sslContext(CaFile.trust(Path.of(caFile)));
             } catch (IOException | RuntimeException e) {
                 throw new StartRefusedException(
                         "The ca-file of data center " + other.name() + ", " + caFile + ", cannot be used: " + e,

@@ -1,6 +1,7 @@
 package dev.roster.server.cli;
 
 import dev.roster.server.backup.BackupFile;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +53,7 @@ final class BackupCommand implements Callable<String> {
                 }
             }
             BackupFile backup = BackupFile.check(written);
-            BackupFile.moveDurably(written, target);
+            AtomicFile.move(written, target);
             return "%s: revision %d of %s, %d keys, %d leases, %d bytes".formatted(file,
                     backup.contents().header().revision().value(), backup.contents().header().origin(),
                     backup.contents().keys(), backup.contents().leases(), Files.size(target));

@@ -12,6 +12,7 @@ import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.backup.schedule.StagingDirectory.Draft;
 import dev.roster.server.backup.schedule.TakenBackup;
 import dev.roster.server.cli.OperatorCommand.Refused;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.store.state.ScratchStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,7 +167,7 @@ final class BackupsCommand {
         KeptBackup backup = name == null ? newest(all, archive, cluster) : named(all, name, archive);
         try (Draft draft = bench.draft(backup.bytes())) {
             archive.fetch(backup, draft.path());
-            BackupFile.moveDurably(draft.path(), target);
+            AtomicFile.move(draft.path(), target);
         } catch (DamagedBackupException e) {
             throw new Refused(Archive.explain(e) + all.stream().filter(KeptBackup::isVerified).map(KeptBackup::name)
                     .filter(other -> other.cluster().equals(backup.name().cluster())

@@ -1,8 +1,8 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.backup.BackupFile;
 import dev.roster.server.config.transfer.ArchivePath;
 import dev.roster.server.config.transfer.ImportException;
+import dev.roster.server.file.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -57,7 +57,7 @@ final class ConfigExportCommand implements Callable<String> {
                     try (OutputStream output = Files.newOutputStream(written)) {
                         body.transferTo(output);
                     }
-                    BackupFile.moveDurably(written, target.toAbsolutePath().normalize());
+                    AtomicFile.move(written, target.toAbsolutePath().normalize());
                 } finally {
                     Files.deleteIfExists(written);
                 }

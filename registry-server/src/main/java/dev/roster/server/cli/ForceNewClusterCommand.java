@@ -3,6 +3,7 @@ package dev.roster.server.cli;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Restoration;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.AtomixReplicator;
@@ -11,11 +12,9 @@ import dev.roster.server.store.raft.MemberStartException;
 import dev.roster.server.store.state.ReplicatedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
@@ -86,9 +85,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             }
             FileSystemUtils.deleteRecursively(built);
             build(built, origin, backup, data.scratch("survivor"));
-            Files.move(data.path().resolve(DataDirectory.LOG_FOLDER), data.path().resolve(KEPT),
-                    StandardCopyOption.ATOMIC_MOVE);
-            sync(data.path());
+            AtomicFile.rename(data.path().resolve(DataDirectory.LOG_FOLDER), data.path().resolve(KEPT));
             putInPlace(data.path(), built);
             return found + "\n" + next(origin.member()) + "\nThe old state is in " + data.path().resolve(KEPT)
                     + "; delete it when all is well.";
@@ -135,15 +132,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             Files.move(built.resolve("member"), data.resolve("member"), StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        Files.move(built.resolve(DataDirectory.LOG_FOLDER), data.resolve(DataDirectory.LOG_FOLDER),
-                StandardCopyOption.ATOMIC_MOVE);
-        sync(data);
+        AtomicFile.rename(built.resolve(DataDirectory.LOG_FOLDER), data.resolve(DataDirectory.LOG_FOLDER));
         FileSystemUtils.deleteRecursively(built);
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.trust.JoinTokenFile;
+import dev.roster.server.file.OwnerOnly;
 import dev.roster.server.trust.MasterKeys;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,7 +32,7 @@ final class MasterKeyCommand implements Callable<String> {
     public String call() throws IOException, OperatorCommand.Refused {
         String key = MasterKeys.random(random);
         try {
-            Files.createFile(file, JoinTokenFile.permissions("rw-------"));
+            Files.createFile(file, OwnerOnly.file());
         } catch (FileAlreadyExistsException e) {
             throw new OperatorCommand.Refused(
                     file + " is there already, and was not changed: without the key in it nobody"

@@ -3,6 +3,7 @@ package dev.roster.server.cli;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.trust.MasterKeys;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class RestoreCommand implements Callable<String> {
             Path written = data.path().resolve(RestoreSeed.FILE + ".tmp");
             Files.copy(file, written, StandardCopyOption.REPLACE_EXISTING);
             BackupFile.check(written);
-            BackupFile.moveDurably(written, seed);
+            AtomicFile.move(written, seed);
             return """
                     The first start with %s restores the backup of %s at revision %d, made at %s: %d keys.
                     In a cluster, give every member an empty data directory and run this command there with the same file.

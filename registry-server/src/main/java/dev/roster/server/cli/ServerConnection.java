@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.server.settings.CaFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -17,9 +18,6 @@ import java.time.Duration;
 import java.util.Base64;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.NestedExceptionUtils;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -125,10 +123,7 @@ final class ServerConnection {
         HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
         if (caFile != null) {
             try {
-                String certificates = Files.readString(Path.of(caFile));
-                client.sslContext(SslBundle
-                        .of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificate(certificates)))
-                        .createSslContext());
+                client.sslContext(CaFile.trust(Path.of(caFile)));
             } catch (IOException | RuntimeException e) {
                 throw new OperatorCommand.Refused("--ca-file=" + caFile
                         + " is no file with certificates in PEM (-----BEGIN CERTIFICATE-----): "

@@ -10,16 +10,12 @@ import dev.roster.server.backup.schedule.FolderStorage;
 import dev.roster.server.backup.schedule.Storage;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /** Makes the storage that settings of the server or options of a command name. */
 public final class BackupPlace {
@@ -97,9 +93,7 @@ public final class BackupPlace {
         Path file = s3.caFile();
         if (file != null) {
             try {
-                client.sslContext(SslBundle
-                        .of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificate(Files.readString(file))))
-                        .createSslContext());
+                client.sslContext(CaFile.trust(file));
             } catch (IOException | RuntimeException e) {
                 throw new IllegalArgumentException(names.apply("ca-file") + " is " + file
                         + ", expected a file with certificates in PEM (-----BEGIN CERTIFICATE-----)", e);

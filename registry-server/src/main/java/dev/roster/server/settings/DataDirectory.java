@@ -1,17 +1,15 @@
 package dev.roster.server.settings;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.file.OwnerOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -47,7 +45,7 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path configured) {
         Path path = configured.toAbsolutePath().normalize();
         try {
-            Files.createDirectories(path, ownerOnly());
+            Files.createDirectories(path, OwnerOnly.directory());
             DataDirectory directory = new DataDirectory(path, lock(path));
             directory.clear();
             return directory;
@@ -97,7 +95,7 @@ public final class DataDirectory implements AutoCloseable {
     public Path scratch(String name) {
         Path folder = path.resolve(SCRATCH_FOLDER).resolve(name);
         try {
-            return Files.createDirectories(folder, ownerOnly());
+            return Files.createDirectories(folder, OwnerOnly.directory());
         } catch (IOException e) {
             throw new UncheckedIOException(folder + " cannot be made", e);
         }
@@ -114,13 +112,5 @@ public final class DataDirectory implements AutoCloseable {
         } finally {
             channel.close();
         }
-    }
-
-    private static FileAttribute<?>[] ownerOnly() {
-        boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[]{
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))}
-                : new FileAttribute<?>[0];
     }
 }

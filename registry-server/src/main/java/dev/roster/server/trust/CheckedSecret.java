@@ -1,8 +1,8 @@
 package dev.roster.server.trust;
 
+import dev.roster.server.platform.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -66,12 +66,6 @@ final class CheckedSecret {
     }
 
     private static byte[] check(String prefix, byte[] secret) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(prefix.getBytes(StandardCharsets.US_ASCII));
-            return Arrays.copyOf(digest.digest(secret), CHECK_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Arrays.copyOf(Sha256.of(prefix.getBytes(StandardCharsets.US_ASCII), secret), CHECK_BYTES);
     }
 }

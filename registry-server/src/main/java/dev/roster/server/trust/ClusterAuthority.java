@@ -1,6 +1,7 @@
 package dev.roster.server.trust;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.raft.MemberTls;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -8,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
@@ -84,7 +84,7 @@ public final class ClusterAuthority {
     public static ClusterAuthority of(JoinToken token) {
         try {
             KeyPair keys = AuthorityKey.derive(token);
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
+            byte[] digest = Sha256.of(keys.getPublic().getEncoded());
             return new ClusterAuthority(keys,
                     "Roster cluster " + HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES));
         } catch (GeneralSecurityException e) {

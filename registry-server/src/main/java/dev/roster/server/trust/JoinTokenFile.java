@@ -1,17 +1,15 @@
 package dev.roster.server.trust;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.file.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -68,25 +66,14 @@ public final class JoinTokenFile {
      * @throws java.nio.file.FileAlreadyExistsException if the file is there
      */
     public static void write(Path file, JoinToken token) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().normalize().getParent(), permissions("rwx------"));
-        Files.createFile(file, permissions("rw-------"));
+        Files.createDirectories(file.toAbsolutePath().normalize().getParent(), OwnerOnly.directory());
+        Files.createFile(file, OwnerOnly.file());
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.SYNC)) {
             out.write((token.text() + "\n").getBytes(StandardCharsets.US_ASCII));
         }
     }
 
     private static boolean isTooOpen(Path file) throws IOException {
-        return hasOwners() && !Collections.disjoint(Files.getPosixFilePermissions(file), TOO_OPEN);
-    }
-
-    /** Returns the attributes that set these permissions, where the file system supports POSIX permissions. */
-    public static FileAttribute<?>[] permissions(String of) {
-        return hasOwners()
-                ? new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(of))}
-                : new FileAttribute<?>[0];
-    }
-
-    private static boolean hasOwners() {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+        return OwnerOnly.isSupported() && !Collections.disjoint(Files.getPosixFilePermissions(file), TOO_OPEN);
     }
 }

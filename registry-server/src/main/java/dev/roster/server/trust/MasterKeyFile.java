@@ -3,16 +3,14 @@ package dev.roster.server.trust;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
+import dev.roster.server.file.AtomicFile;
+import dev.roster.server.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,28 +115,17 @@ final class MasterKeyFile {
     /** Replaces the file atomically; it is owner-only from the start. */
     private void write(List<String> lines) throws IOException {
         Path next = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".tmp",
-                ownerOnly());
+                OwnerOnly.file());
         try {
             byte[] bytes = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.US_ASCII);
             Files.write(next, bytes, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.rename(next, file);
         } finally {
             Files.deleteIfExists(next);
         }
     }
 
     private boolean isTooOpen() throws IOException {
-        return hasOwners() && !Collections.disjoint(Files.getPosixFilePermissions(file), TOO_OPEN);
-    }
-
-    private static FileAttribute<?>[] ownerOnly() {
-        return hasOwners()
-                ? new FileAttribute<?>[]{
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))}
-                : new FileAttribute<?>[0];
-    }
-
-    private static boolean hasOwners() {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+        return OwnerOnly.isSupported() && !Collections.disjoint(Files.getPosixFilePermissions(file), TOO_OPEN);
     }
 }

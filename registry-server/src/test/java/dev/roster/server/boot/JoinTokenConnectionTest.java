@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.roster.server.file.OwnerOnly;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.Key;
@@ -19,7 +20,6 @@ import dev.roster.server.store.raft.RaftConfig;
 import dev.roster.server.store.state.StateMachine;
 import dev.roster.server.trust.ClusterAuthority;
 import dev.roster.server.trust.JoinToken;
-import dev.roster.server.trust.JoinTokenFile;
 import dev.roster.server.trust.MemberTrust;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -160,7 +160,7 @@ class JoinTokenConnectionTest {
     private AtomixReplicator start(MemberAddress member, List<String> tokens) throws IOException {
         Path file = directory.resolve(member.id() + ".token");
         Files.deleteIfExists(file);
-        Files.createFile(file, JoinTokenFile.permissions("rw-------"));
+        Files.createFile(file, OwnerOnly.file());
         Files.write(file, tokens);
         RosterProperties.Cluster cluster = new Binder(
                 new MapConfigurationPropertySource(Map.of("roster.cluster.members",

@@ -9,6 +9,7 @@ import dev.roster.server.cli.OperatorCommand;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.KeyWrapping.Wrapped;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
+import dev.roster.server.file.OwnerOnly;
 import dev.roster.server.settings.RosterProperties;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class MasterKeysTest {
     }
 
     private Path file(String name, String... lines) throws IOException {
-        Path file = Files.createFile(data.resolve(name), JoinTokenFile.permissions("rw-------"));
+        Path file = Files.createFile(data.resolve(name), OwnerOnly.file());
         return Files.writeString(file, String.join("\n", lines) + "\n");
     }
 

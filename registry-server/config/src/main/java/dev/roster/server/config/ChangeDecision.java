@@ -10,15 +10,12 @@ import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +56,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
                 ? vault.seal(view, place, next.format, next.content)
                 : vault.reseal(view, place, next.format, next.content);
         ReleaseEntry entry = new ReleaseEntry(state.lastVersion() + 1, next.action, next.format,
-                sha256(sealed.content()),
+                Sha256.hex(sealed.content()),
                 next.restored, next.comment, now, author, ReleaseEntry.NOT_YET);
         note(state, entry);
         long oldestKept = HistoryPolicies.oldestKept(view, state.item(), entry.version(), now);
@@ -189,14 +186,5 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         }
         check(expected == null ? new Expectation.Unstated() : new Expectation.Version(expected), state.item(), current);
         return current;
-    }
-
-    private static String sha256(String content) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(content.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -8,11 +8,8 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
 /** A backup file that has been read completely and validated. */
@@ -78,22 +75,6 @@ public final class BackupFile {
     private static BackupReader.Identity identify(Path path) throws IOException {
         try (InputStream file = Files.newInputStream(path)) {
             return BackupReader.identify(file.readNBytes(BackupReader.IDENTITY_BYTES));
-        }
-    }
-
-    /**
-     * Moves a file into place atomically and durably.
-     *
-     * @param written the file, in the same directory
-     */
-    public static void moveDurably(Path written, Path target) throws IOException {
-        try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(written, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel directory = FileChannel.open(target.toAbsolutePath().normalize().getParent(),
-                StandardOpenOption.READ)) {
-            directory.force(true);
         }
     }
 

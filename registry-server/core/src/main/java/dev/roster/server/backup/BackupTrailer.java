@@ -1,5 +1,6 @@
 package dev.roster.server.backup;
 
+import dev.roster.server.platform.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -35,7 +35,7 @@ public final class BackupTrailer {
     }
 
     private static byte[] of(Path file, long backupBytes) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         try (InputStream input = Files.newInputStream(file)) {
             int step = 1 << 16;
             for (long left = backupBytes; left > 0; left -= step) {
@@ -44,13 +44,5 @@ public final class BackupTrailer {
         }
         byte[] zeros = new byte[Math.floorMod(-backupBytes, BLOCK_BYTES)];
         return ByteBuffer.allocate(zeros.length + DIGEST_BYTES).put(zeros).put(digest.digest(zeros)).array();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 }

@@ -1,10 +1,10 @@
 package dev.roster.server.security;
 
+import dev.roster.server.platform.Pause;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UndecidedException;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.LoginThrottle.Attempt;
-import dev.roster.server.security.StoreAuthenticator.Pause;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;

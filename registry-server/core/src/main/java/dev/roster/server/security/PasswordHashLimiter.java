@@ -1,9 +1,9 @@
 package dev.roster.server.security;
 
+import dev.roster.server.platform.Pause;
 import dev.roster.server.security.AccessException.TooManyAttemptsException;
 import dev.roster.server.security.AccessException.UndecidedException;
 import dev.roster.server.security.LoginThrottle.Attempt;
-import dev.roster.server.security.StoreAuthenticator.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class PasswordHashLimiter {
             return false;
         }
         try {
-            pause.pause(wait);
+            pause.sleep(wait);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.server.platform.Pause;
 import dev.roster.server.security.AccessException.TooManyAttemptsException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessException.UndecidedException;
@@ -10,7 +11,6 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -57,13 +57,6 @@ public final class StoreAuthenticator implements Authenticator {
         this.undecided = new LoginThrottle(clock);
         this.hasUsers = hasUsers;
         this.turns = new PasswordHashLimiter(permits, pause);
-    }
-
-    /** Sleeps the calling thread. */
-    @FunctionalInterface
-    public interface Pause {
-
-        void pause(Duration time) throws InterruptedException;
     }
 
     @Override

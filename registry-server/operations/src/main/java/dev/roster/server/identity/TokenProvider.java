@@ -15,6 +15,7 @@ import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
@@ -24,9 +25,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -163,11 +161,6 @@ public final class TokenProvider implements Provider {
     }
 
     private static ByteBuffer digest(Credentials.Bearer bearer) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256")
-                    .digest(bearer.secret().getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Sha256.of(bearer.secret()));
     }
 }

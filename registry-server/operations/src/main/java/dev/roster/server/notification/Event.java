@@ -1,11 +1,8 @@
 package dev.roster.server.notification;
 
 import dev.roster.server.argument.NamespaceName;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.roster.server.platform.Sha256;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Map;
 
 /**
@@ -28,11 +25,6 @@ record Event(EventType type, NamespaceName namespace, String subject, long revis
 
     /** Returns an id that depends on a text alone. */
     static String hash(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return "msg_" + HexFormat.of().formatHex(hash, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return "msg_" + Sha256.hex(text, 16);
     }
 }

@@ -1,6 +1,7 @@
 package dev.roster.server.tracing;
 
 import dev.roster.server.config.NewVersion;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.tracing.Commits.Answered;
 import dev.roster.server.tracing.Commits.Commit;
 import dev.roster.server.tracing.Readers.Reader;
@@ -23,9 +24,6 @@ import io.opentelemetry.sdk.trace.IdGenerator;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -149,12 +147,7 @@ final class Spans {
     }
 
     private static String derive(String cluster, long revision) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
-                    .digest((cluster + '/' + revision).getBytes(StandardCharsets.UTF_8)), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.hex(cluster + '/' + revision, 16);
     }
 
     /** Exports the remaining spans, within a timeout. */

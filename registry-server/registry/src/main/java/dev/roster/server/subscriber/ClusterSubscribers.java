@@ -2,6 +2,7 @@ package dev.roster.server.subscriber;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.platform.Pause;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
@@ -133,7 +134,7 @@ public final class ClusterSubscribers {
 
     private boolean sleep(Duration time) {
         try {
-            pause.pause(time);
+            pause.sleep(time);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package dev.roster.server.cluster.bootstrap;
 
 import dev.roster.server.argument.StartRefusedException;
-import dev.roster.server.backup.BackupFile;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.MemberSource;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.MemberAddress;
@@ -91,6 +91,6 @@ public record ClusterMembers(MemberAddress self, List<MemberAddress> all) {
         found.forEach(member -> lines.add(member.toString()));
         Path written = file.resolveSibling(FILE + ".tmp");
         Files.write(written, lines);
-        BackupFile.moveDurably(written, file);
+        AtomicFile.move(written, file);
     }
 }

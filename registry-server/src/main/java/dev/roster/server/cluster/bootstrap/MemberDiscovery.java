@@ -1,6 +1,7 @@
 package dev.roster.server.cluster.bootstrap;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.platform.Pause;
 import dev.roster.server.settings.MemberSource;
 import dev.roster.server.store.raft.MemberAddress;
 import java.io.IOException;

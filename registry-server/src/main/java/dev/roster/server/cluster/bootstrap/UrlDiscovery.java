@@ -2,6 +2,7 @@ package dev.roster.server.cluster.bootstrap;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cluster.bootstrap.DiscoveryKeys.Entry;
+import dev.roster.server.platform.Pause;
 import dev.roster.server.settings.DiscoveryProperties;
 import dev.roster.server.settings.MemberSource;
 import dev.roster.server.settings.RosterProperties;

@@ -93,6 +93,7 @@ class StorePurityTest {
                         || type.getPackageName().equals("java.io") && !type.getSimpleName()
                                 .matches(
                                         "DataInput|DataOutput|IOException|EOFException|UncheckedIOException|Serializable")
+                        || type.getPackageName().equals("dev.roster.server.file")
                         || type.isEquivalentTo(ProcessBuilder.class) || type.isEquivalentTo(Runtime.class));
         noClasses().that().resideInAnyPackage(PURE).should().dependOnClassesThat(io)
                 .because("what a replica holds must not depend on what its machine allows; the engine reads and writes")

@@ -5,19 +5,17 @@ import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.cache.TokenInfo;
+import dev.roster.server.platform.Sha256;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -132,7 +130,7 @@ public final class Callers {
                 forget(caller.holder);
             } else if (reply.status() == 200) {
                 Identity identity = Wire.JSON.readValue(reply.body().readNBytes(MAX_ANSWER_BYTES), Identity.class);
-                long rights = ByteBuffer.wrap(sha256(Wire.JSON.writeValueAsString(identity))).getLong() | 1;
+                long rights = ByteBuffer.wrap(Sha256.of(Wire.JSON.writeValueAsString(identity))).getLong() | 1;
                 TokenInfo before = cache.terms(caller.holder);
                 if (before.rights() == 0) {
                     cache.setTerms(caller.holder, new TokenInfo(rights, endMillis(caller.authorization)));
@@ -157,7 +155,7 @@ public final class Callers {
             return TimeUnit.SECONDS.toMillis(
                     Wire.JSON.readTree(Base64.getUrlDecoder().decode(parts[1])).path("exp").asLong(Long.MAX_VALUE));
         }
-        String hash = HexFormat.of().formatHex(sha256(token));
+        String hash = Sha256.hex(token);
         String query = "";
         for (int page = 0; page < MAX_PAGES; page++) {
             JsonNode listed = tokens(query, authorization);
@@ -181,14 +179,6 @@ public final class Callers {
                 throw new IOException("the list of tokens is answered " + reply.status());
             }
             return Wire.JSON.readTree(reply.body().readNBytes(MAX_ANSWER_BYTES));
-        }
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

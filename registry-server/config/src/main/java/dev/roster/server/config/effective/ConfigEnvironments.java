@@ -13,6 +13,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.spring.FileSearch.Taken;
 import dev.roster.server.config.spring.SpringDocument.TypedValue;
 import dev.roster.server.config.spring.SpringDocuments;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -122,7 +123,7 @@ public final class ConfigEnvironments {
                 versions.addFirst(files.version());
             });
             return new ConfigEnvironment(String.join(",", versions),
-                    ReadDocuments.sha256(state.toString()).substring(0, STATE_CHARACTERS), sources);
+                    Sha256.hex(state.toString()).substring(0, STATE_CHARACTERS), sources);
         }
 
         /** Returns the text of a file, with Roster's secrets in the clear. */

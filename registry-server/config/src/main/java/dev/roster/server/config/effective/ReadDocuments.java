@@ -3,10 +3,7 @@ package dev.roster.server.config.effective;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.spring.SpringDocuments;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.roster.server.platform.Sha256;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,7 +39,7 @@ final class ReadDocuments {
     /** Returns the properties of a version. */
     SpringDocuments read(Release release) {
         DocumentFormat format = release.entry().format();
-        String hash = sha256(release.content());
+        String hash = Sha256.hex(release.content());
         if (!hash.equals(release.entry().contentHash())) {
             return SpringDocuments.load(format, release.content());
         }
@@ -80,14 +77,5 @@ final class ReadDocuments {
         return read.documents().stream().flatMap(document -> document.properties().values().stream())
                 .mapToInt(property -> PROPERTY_BYTES + 2 * property.path().length() + property.value().length())
                 .reduce(TEXT_BYTES, Integer::sum);
-    }
-
-    static String sha256(String content) {
-        try {
-            return HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -4,12 +4,11 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -73,15 +72,7 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
                         "fingerprints that begin with SHA256:, or lines of known_hosts");
             }
             return "SHA256:" + Base64.getEncoder().withoutPadding()
-                    .encodeToString(sha256(Base64.getDecoder().decode(line.group(1))));
-        }
-
-        private static byte[] sha256(byte[] bytes) {
-            try {
-                return MessageDigest.getInstance("SHA-256").digest(bytes);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java platform has SHA-256", e);
-            }
+                    .encodeToString(Sha256.of(Base64.getDecoder().decode(line.group(1))));
         }
     }
 

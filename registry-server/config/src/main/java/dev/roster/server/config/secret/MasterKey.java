@@ -1,9 +1,7 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.platform.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HexFormat;
 
 /** A 256-bit master key held by this member. Its id reveals nothing about the key. */
@@ -37,13 +35,7 @@ public final class MasterKey {
     }
 
     private static String id(byte[] bytes) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(ID_LABEL);
-            return HexFormat.of().formatHex(Arrays.copyOf(digest.digest(bytes), ID_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(ID_LABEL, bytes), 0, ID_BYTES);
     }
 
     @Override

@@ -7,11 +7,8 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.ReadView;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,13 +121,7 @@ public record NacosName(String group, String dataId) {
     }
 
     private String hash() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest((group + '/' + dataId).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hex(group + '/' + dataId, HASH_BYTES);
     }
 
     private static void check(String field, String text, int most) {

@@ -1,5 +1,6 @@
 package dev.roster.server.security.audit;
 
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.audit.AuditSealer.AuditMark;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
@@ -7,8 +8,6 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -67,14 +66,7 @@ public record AuditLink(long number, long revision, String previous, String hash
     }
 
     private static String hash(String previous, long number, long revision, byte[] canonical) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(LABEL);
-            digest.update(HexFormat.of().parseHex(previous));
-            digest.update(ByteBuffer.allocate(2 * Long.BYTES).putLong(number).putLong(revision).array());
-            return HexFormat.of().formatHex(digest.digest(canonical));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] position = ByteBuffer.allocate(2 * Long.BYTES).putLong(number).putLong(revision).array();
+        return HexFormat.of().formatHex(Sha256.of(LABEL, HexFormat.of().parseHex(previous), position, canonical));
     }
 }

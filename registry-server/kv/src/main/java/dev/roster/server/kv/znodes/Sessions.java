@@ -4,6 +4,7 @@ import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.Steps;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
@@ -23,7 +24,6 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -52,13 +52,9 @@ public final class Sessions {
     public record Ticket(long id, ByteBuffer password) {
 
         private byte[] hash() {
-            try {
-                MessageDigest digest = MessageDigest.getInstance("SHA-256");
-                digest.update(password.duplicate());
-                return digest.digest();
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java has SHA-256", e);
-            }
+            MessageDigest digest = Sha256.newDigest();
+            digest.update(password.duplicate());
+            return digest.digest();
         }
     }
 

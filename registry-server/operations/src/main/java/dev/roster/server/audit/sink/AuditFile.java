@@ -1,15 +1,14 @@
 package dev.roster.server.audit.sink;
 
+import dev.roster.server.file.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +74,11 @@ public final class AuditFile implements Transport {
 
     private OutputStream open() throws IOException {
         if (Files.notExists(path)) {
-            Files.createDirectories(path.getParent(), permissions("rwx------"));
-            Files.createFile(path, permissions(OWNER_ONLY));
+            Files.createDirectories(path.getParent(), OwnerOnly.directory());
+            Files.createFile(path, OwnerOnly.file());
         } else if (!Files.isRegularFile(path)) {
             throw new FileSystemException(path.toString(), null, "is no file");
-        } else if (hasOwners()) {
+        } else if (OwnerOnly.isSupported()) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(OWNER_ONLY));
         }
         size = Files.size(path);
@@ -102,16 +101,6 @@ public final class AuditFile implements Transport {
 
     private Path numbered(int number) {
         return path.resolveSibling(path.getFileName() + "." + number);
-    }
-
-    private static FileAttribute<?>[] permissions(String of) {
-        return hasOwners()
-                ? new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(of))}
-                : new FileAttribute<?>[0];
-    }
-
-    private static boolean hasOwners() {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.roster.server.backup.schedule;
 
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -12,13 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 
 /** The SHA-256 of a state: its leases by id, then its keys in order with values and metadata. Not thread-safe. */
 final class Fingerprint implements BackupReader.Sink {
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.newDigest();
 
     /** Returns the fingerprint of the state in a backup file. */
     static String ofContents(Path backup) throws IOException {
@@ -31,7 +31,7 @@ final class Fingerprint implements BackupReader.Sink {
 
     /** Returns the SHA-256 of the bytes of a file, as {@code sha256sum} prints it. */
     static String ofBytes(Path file) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         try (OutputStream output = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             Files.copy(file, output);
         }
@@ -40,14 +40,6 @@ final class Fingerprint implements BackupReader.Sink {
 
     static DataInputStream open(Path file) throws IOException {
         return new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has it", e);
-        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.roster.server.backup.schedule;
 
-import dev.roster.server.backup.BackupFile;
+import dev.roster.server.file.AtomicFile;
+import dev.roster.server.file.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -12,8 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,16 +66,16 @@ public final class FolderStorage implements Storage {
 
     @Override
     public void put(String name, Path source) throws IOException {
-        Files.createDirectories(folder, permitting("rwx------"));
+        Files.createDirectories(folder, OwnerOnly.directory());
         disk.requireRoom(folder, Files.size(source));
         Path partial = folder.resolve(name + PARTIAL);
         try {
             Files.deleteIfExists(partial);
             try (OutputStream output = Channels.newOutputStream(Files.newByteChannel(partial,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permitting("rw-------")))) {
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OwnerOnly.file()))) {
                 Files.copy(source, output);
             }
-            BackupFile.moveDurably(partial, folder.resolve(name));
+            AtomicFile.move(partial, folder.resolve(name));
         } finally {
             Files.deleteIfExists(partial);
         }
@@ -96,12 +95,5 @@ public final class FolderStorage implements Storage {
     @Override
     public void delete(String name) throws IOException {
         Files.deleteIfExists(folder.resolve(name));
-    }
-
-    private FileAttribute<?>[] permitting(String permissions) {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[]{
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))}
-                : new FileAttribute<?>[0];
     }
 }

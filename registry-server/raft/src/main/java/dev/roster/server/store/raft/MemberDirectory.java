@@ -1,15 +1,13 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.file.AtomicFile;
+import dev.roster.server.file.OwnerOnly;
 import dev.roster.server.store.DataVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -90,14 +88,8 @@ final class MemberDirectory {
     }
 
     private static void makeOwnerOnly(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return;
-        }
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectories(directory,
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(directory);
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory, OwnerOnly.directory());
         }
     }
 
@@ -138,19 +130,8 @@ final class MemberDirectory {
 
     /** Writes a small file so that after a crash either the old or the whole new content is there. */
     static void writeSynced(Path file, byte[] content) {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING);
         try {
-            try (FileChannel channel = FileChannel.open(temporary, options)) {
-                var buffer = java.nio.ByteBuffer.wrap(content);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-                channel.force(true);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            syncDirectory(file.toAbsolutePath().getParent());
+            AtomicFile.write(file, file.resolveSibling(file.getFileName() + ".tmp"), content);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
@@ -159,8 +140,8 @@ final class MemberDirectory {
     /** Makes renames and new files within a directory durable. */
     static void syncDirectory(@Nullable Path directory) {
         if (directory != null) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
+            try {
+                AtomicFile.syncDirectory(directory);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot sync " + directory, e);
             }

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.file.AtomicFile;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
@@ -11,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
@@ -114,11 +114,10 @@ final class SnapshotDraft extends Snapshot {
         sync();
         try {
             channel.close();
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.rename(draft, file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
-        MemberDirectory.syncDirectory(file.toAbsolutePath().getParent());
         return completed.get();
     }
 

@@ -1,0 +1,21 @@
+package dev.roster.server.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.net.ssl.SSLContext;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+
+/** The {@code ca-file} of a setting or a command: certificates in PEM. */
+public final class CaFile {
+
+    private CaFile() {}
+
+    /** Returns a context that trusts only these certificates. Invalid content throws a runtime exception. */
+    public static SSLContext trust(Path file) throws IOException {
+        return SslBundle.of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificate(Files.readString(file))))
+                .createSslContext();
+    }
+}
