@@ -15,6 +15,7 @@ import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Credentials;
 import java.util.List;
 import java.util.Map;
@@ -92,14 +93,14 @@ public final class ApolloHandler implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) {
         try {
-            var _ = route(Request.of(exchange)).exceptionally(failure -> Reply.of(gate.problem(failure)))
+            var _ = route(Request.of(exchange)).exceptionally(failure -> Responses.of(gate.problem(failure)))
                     .thenAccept(reply -> reply.send(exchange));
         } catch (ProblemException e) {
-            Reply.of(e.report()).send(exchange);
+            Responses.of(e.report()).send(exchange);
         }
     }
 
-    private CompletableFuture<Reply> route(Request request) {
+    private CompletableFuture<Response> route(Request request) {
         HttpExchange exchange = request.exchange;
         if (!exchange.method().equals("GET")) {
             throw new ProblemException(ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED,
@@ -121,8 +122,8 @@ public final class ApolloHandler implements HttpHandler {
     }
 
     /** A signed request passes the pipeline twice: anonymously to find its key, then with that key's token. */
-    private CompletableFuture<Reply> call(Operation operation, Request request, String app, String cluster,
-            Function<ApolloClient, CompletableFuture<Reply>> work) {
+    private CompletableFuture<Response> call(Operation operation, Request request, String app, String cluster,
+            Function<ApolloClient, CompletableFuture<Response>> work) {
         requireLength("appId", app, 1);
         requireLength("cluster", cluster, 1);
         requireLength("dataCenter", request.get("dataCenter"), 0);
@@ -134,7 +135,7 @@ public final class ApolloHandler implements HttpHandler {
                 : CompletableFuture.completedFuture(Optional.empty());
         return verified.thenCompose(key -> {
             Credentials credentials = signed ? key.map(AccessKey::token).orElse(null) : exchange.credentials();
-            CompletableFuture<Reply> reply = gate.call(operation, exchange, credentials,
+            CompletableFuture<Response> reply = gate.call(operation, exchange, credentials,
                     caller -> work
                             .apply(new ApolloClient(caller, app, cluster, request.get("dataCenter"), key.isPresent())));
             exchange.onClose(() -> reply.cancel(false));
@@ -142,16 +143,17 @@ public final class ApolloHandler implements HttpHandler {
         });
     }
 
-    private Reply services() {
-        return Reply.json(memberUrls.get().entrySet().stream().map(member -> new ServiceResponse("APOLLO-CONFIGSERVICE",
-                member.getKey(), member.getValue() + (member.getValue().endsWith("/") ? "" : "/"))).toList());
+    private Response services() {
+        return Responses
+                .json(memberUrls.get().entrySet().stream().map(member -> new ServiceResponse("APOLLO-CONFIGSERVICE",
+                        member.getKey(), member.getValue() + (member.getValue().endsWith("/") ? "" : "/"))).toList());
     }
 
-    private CompletableFuture<Reply> read(Request request, ApolloClient client, String form, String namespace) {
+    private CompletableFuture<Response> read(Request request, ApolloClient client, String form, String namespace) {
         Config config = configs.find(client, namespace, request.gray()).orElseThrow(() -> notFound(
                 "No item in " + gate.namespace() + " stands for the namespace " + namespace + " of " + client.app()));
         if (form.equals("configs") && config.releaseKey().equals(request.get("releaseKey"))) {
-            return CompletableFuture.completedFuture(Reply.NOT_MODIFIED);
+            return CompletableFuture.completedFuture(Responses.NOT_MODIFIED);
         }
         boolean light = config.releases().stream()
                 .allMatch(release -> release.content().length() <= MAX_LIGHT_CHARACTERS);
@@ -168,15 +170,16 @@ public final class ApolloHandler implements HttpHandler {
         }
     }
 
-    private Reply write(ApolloClient client, Config config, String form) {
+    private Response write(ApolloClient client, Config config, String form) {
         Map<String, String> values = configs.values(config);
         return switch (form) {
-            case "configs" -> Reply.json(new ConfigResponse(client.app(), config.cluster(), config.namespace(), values,
-                    config.releaseKey()));
-            case "configfiles/json" -> Reply.json(values);
+            case "configs" ->
+                Responses.json(new ConfigResponse(client.app(), config.cluster(), config.namespace(), values,
+                        config.releaseKey()));
+            case "configfiles/json" -> Responses.json(values);
             case "configfiles/raw" ->
-                Reply.text(config.isFile() ? values.getOrDefault(ApolloConfigs.CONTENT, "") : text(values));
-            default -> Reply.text(text(values));
+                Responses.text(config.isFile() ? values.getOrDefault(ApolloConfigs.CONTENT, "") : text(values));
+            default -> Responses.text(text(values));
         };
     }
 

@@ -8,6 +8,7 @@ import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.transfer.ApolloName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.protocol.Peer;
+import dev.roster.server.protocol.port.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,12 +57,13 @@ public final class Notifications {
     }
 
     /** Subscribes before it reads, so that no change is missed in between. */
-    CompletableFuture<Reply> poll(Peer peer, ApolloClient client, String notifications) {
+    CompletableFuture<Response> poll(Peer peer, ApolloClient client, String notifications) {
         Map<String, Long> known = parse(notifications);
         List<ItemKey> items = known.keySet().stream().flatMap(name -> configs.candidates(client, name).stream())
                 .toList();
         CompletableFuture<Boolean> woken = new CompletableFuture<>();
-        CompletableFuture<Reply> answer = woken.thenApplyAsync(_ -> changes(client, known).orElse(Reply.NOT_MODIFIED),
+        CompletableFuture<Response> answer = woken.thenApplyAsync(
+                _ -> changes(client, known).orElse(Responses.NOT_MODIFIED),
                 readers);
         Future<?> timeout = peer.executor().schedule(() -> woken.complete(true), HOLD_SECONDS, TimeUnit.SECONDS);
         Subscription subscription = signals.follow(items, () -> woken.complete(true));
@@ -80,7 +82,7 @@ public final class Notifications {
         return answer;
     }
 
-    private Optional<Reply> changes(ApolloClient client, Map<String, Long> known) {
+    private Optional<Response> changes(ApolloClient client, Map<String, Long> known) {
         List<Notification> changes = new ArrayList<>();
         configs.lastChanges(client, known.keySet()).forEach((name, id) -> {
             if (!id.equals(known.get(name))) {
@@ -88,7 +90,7 @@ public final class Notifications {
                         new Messages(Map.of(String.join("+", client.app(), client.cluster(), name), id))));
             }
         });
-        return changes.isEmpty() ? Optional.empty() : Optional.of(Reply.json(changes));
+        return changes.isEmpty() ? Optional.empty() : Optional.of(Responses.json(changes));
     }
 
     private static Map<String, Long> parse(String notifications) {

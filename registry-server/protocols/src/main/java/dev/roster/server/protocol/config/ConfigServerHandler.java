@@ -10,12 +10,12 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.config.ResponseCache.Answer;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Role;
 import java.net.URLDecoder;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,9 +81,9 @@ public final class ConfigServerHandler implements HttpHandler {
     private void get(HttpExchange exchange) {
         switch (exchange.path()) {
             case "/actuator/health" -> call(exchange, HEALTH, _ -> answers.isReady(),
-                    up -> sendJson(exchange, up ? 200 : 503, Map.of(), Map.of("status", up ? "UP" : "OUT_OF_SERVICE")));
+                    up -> json(up ? 200 : 503, Map.of("status", up ? "UP" : "OUT_OF_SERVICE")).send(exchange));
             case "/encrypt/status" -> call(exchange, KEY_STATUS, _ -> requireKey(),
-                    _ -> sendJson(exchange, 200, Map.of(), Map.of("status", "OK")));
+                    _ -> json(200, Map.of("status", "OK")).send(exchange));
             case "/key" -> throw notFound("Roster hands out no key; encrypt by POST /encrypt");
             default -> {
                 ConfigRequest request = ConfigRequest.of(exchange.path(), decoded("query", exchange::query),
@@ -169,25 +169,17 @@ public final class ConfigServerHandler implements HttpHandler {
 
     private void refuse(HttpExchange exchange, ProblemReport problem) {
         int status = problem.kind().status();
-        Map<String, String> headers = new HashMap<>(problem.headers());
-        if (status == 401) {
-            headers.put("WWW-Authenticate", "Basic realm=\"Roster\"");
-        } else if (status == 429 || status == 503) {
-            Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
-            headers.put("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
-        }
         String given = problem.violations().stream().filter(violation -> violation.value() != null)
                 .map(violation -> " (" + violation.field() + " is '" + violation.value() + "')")
                 .collect(Collectors.joining());
-        sendJson(exchange, status, headers,
-                new ErrorResponse(clock.instant().toString(), status, HttpStatus.valueOf(status).getReasonPhrase(),
-                        problem.detail() + given, exchange.rawPath()));
+        Response response = json(status, new ErrorResponse(clock.instant().toString(), status,
+                HttpStatus.valueOf(status).getReasonPhrase(), problem.detail() + given, exchange.rawPath()))
+                .withHeaders(problem.headers()).withRetryAfter(problem);
+        (status == 401 ? response.withHeader("WWW-Authenticate", "Basic realm=\"Roster\"") : response).send(exchange);
     }
 
-    private static void sendJson(HttpExchange exchange, int status, Map<String, String> headers, Object body) {
-        Map<String, String> all = new HashMap<>(headers);
-        all.put("Content-Type", "application/json");
-        exchange.respond(status, all, JsonMapper.shared().writeValueAsBytes(body));
+    private static Response json(int status, Object body) {
+        return Response.of(status, "application/json", JsonMapper.shared().writeValueAsBytes(body));
     }
 
     private static String header(HttpExchange exchange, String name) {

@@ -5,8 +5,7 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
-import java.time.Duration;
-import java.util.Objects;
+import dev.roster.server.protocol.port.Response;
 
 /** An error in Consul's format: a status and a message. An expected response, so it has no stack trace. */
 public final class ConsulError extends RuntimeException {
@@ -30,25 +29,21 @@ public final class ConsulError extends RuntimeException {
     }
 
     /** Maps any failure to a response. */
-    static Reply replyTo(Throwable failure, CallPipeline gate) {
+    static Response replyTo(Throwable failure, CallPipeline gate) {
         if (ProblemTable.unwrap(failure) instanceof ConsulError error) {
-            return Reply.text(error.status, String.valueOf(error.getMessage()));
+            return Responses.text(error.status, String.valueOf(error.getMessage()));
         }
         ProblemReport problem = gate.problem(failure);
-        Reply reply = switch (problem.kind()) {
-            case UNAUTHENTICATED -> Reply.text(403, "ACL not found: " + problem.detail());
-            case FORBIDDEN, CROSS_SITE_REQUEST -> Reply.text(403, "Permission denied: " + problem.detail());
+        Response reply = switch (problem.kind()) {
+            case UNAUTHENTICATED -> Responses.text(403, "ACL not found: " + problem.detail());
+            case FORBIDDEN, CROSS_SITE_REQUEST -> Responses.text(403, "Permission denied: " + problem.detail());
             // Go's client keeps a lock through a 500, and gives it up at any other status.
-            case NO_LEADER -> Reply.text(500, "No cluster leader");
+            case NO_LEADER -> Responses.text(500, "No cluster leader");
             // Clients and proxies repeat a request after a 503.
-            case OUTCOME_UNKNOWN -> Reply.text(500, problem.detail());
-            default -> Reply.text(problem.kind().status(), problem.detail() + given(problem));
+            case OUTCOME_UNKNOWN -> Responses.text(500, problem.detail());
+            default -> Responses.text(problem.kind().status(), problem.detail() + given(problem));
         };
-        if (reply.status() != 503 && reply.status() != 429) {
-            return reply;
-        }
-        Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
-        return reply.withHeader("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
+        return reply.withRetryAfter(problem);
     }
 
     private static String given(ProblemReport problem) {

@@ -3,6 +3,7 @@ package dev.roster.server.protocol.consul;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,17 +19,17 @@ import java.util.function.Function;
  * @param work produces the response
  */
 public record Endpoint(String method, String path, Function<Request, Operation> operation,
-        Function<Request, Map<String, String>> target, BiFunction<Caller, Request, CompletableFuture<Reply>> work) {
+        Function<Request, Map<String, String>> target, BiFunction<Caller, Request, CompletableFuture<Response>> work) {
 
     /** Returns one whose work has a thread of its own, and may block. */
     public static Endpoint of(String method, String path, Operation operation,
-            BiFunction<Caller, Request, Reply> work) {
+            BiFunction<Caller, Request, Response> work) {
         return async(method, path, operation.blocking(), work.andThen(CompletableFuture::completedFuture));
     }
 
     /** Returns one whose work must not block. */
     public static Endpoint async(String method, String path, Operation operation,
-            BiFunction<Caller, Request, CompletableFuture<Reply>> work) {
+            BiFunction<Caller, Request, CompletableFuture<Response>> work) {
         return new Endpoint(method, path, _ -> operation, _ -> Map.of(), work);
     }
 

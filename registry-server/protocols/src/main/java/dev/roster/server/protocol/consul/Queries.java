@@ -2,6 +2,7 @@ package dev.roster.server.protocol.consul;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.protocol.port.Response;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,10 +39,10 @@ public final class Queries {
      * @param hash of the content, for hash-based blocking; empty if there is none
      * @param reply builds the response; called only if it is sent
      */
-    public record Reading(long index, String hash, Supplier<Reply> reply) {
+    public record Reading(long index, String hash, Supplier<Response> reply) {
 
         /** Creates a result without a hash. */
-        public Reading(long index, Supplier<Reply> reply) {
+        public Reading(long index, Supplier<Response> reply) {
             this(index, "", reply);
         }
 
@@ -66,19 +67,19 @@ public final class Queries {
      * @param changeAfter takes the index that was just read. Its future completes once the index may have advanced, and
      *     is cancelled when the query stops waiting
      */
-    public CompletableFuture<Reply> answer(Request request, Supplier<Reading> read,
+    public CompletableFuture<Response> answer(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, request.isConsistent(), read, changeAfter).begin();
     }
 
     /** Like {@link #answer}, but never contacts the leader. */
-    public CompletableFuture<Reply> answerLocally(Request request, Supplier<Reading> read,
+    public CompletableFuture<Response> answerLocally(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, false, read, changeAfter).begin();
     }
 
     /** Like {@link #answer}, but linearizable unless the client asks for {@code stale}. */
-    public CompletableFuture<Reply> answerFresh(Request request, Supplier<Reading> read,
+    public CompletableFuture<Response> answerFresh(Request request, Supplier<Reading> read,
             LongFunction<CompletableFuture<?>> changeAfter) {
         return new Query(request, !request.isStale(), read, changeAfter).begin();
     }
@@ -103,7 +104,7 @@ public final class Queries {
         private final boolean linearizable;
         private final Supplier<Reading> read;
         private final LongFunction<CompletableFuture<?>> changeAfter;
-        private final CompletableFuture<Reply> answer = new CompletableFuture<>();
+        private final CompletableFuture<Response> answer = new CompletableFuture<>();
         private volatile CompletableFuture<?> awaited = new CompletableFuture<>();
         private volatile boolean over;
 
@@ -115,7 +116,7 @@ public final class Queries {
             this.changeAfter = changeAfter;
         }
 
-        CompletableFuture<Reply> begin() {
+        CompletableFuture<Response> begin() {
             Duration wait = waitOf(request.text("wait"), random);
             if (request.mayWait()) {
                 Future<?> deadline = request.timer().schedule(this::stopWaiting, wait.toNanos(), TimeUnit.NANOSECONDS);
@@ -177,8 +178,8 @@ public final class Queries {
                     : !reading.hash.equals(request.text("hash"));
         }
 
-        private Reply withHeaders(Reading reading) {
-            Reply reply = reading.reply.get().withHeader("X-Consul-Index", Long.toString(reading.toldIndex()))
+        private Response withHeaders(Reading reading) {
+            Response reply = reading.reply.get().withHeader("X-Consul-Index", Long.toString(reading.toldIndex()))
                     .withHeader("X-Consul-KnownLeader", Boolean.toString(hasLeader()))
                     .withHeader("X-Consul-LastContact", "0");
             return reading.hash.isEmpty() ? reply : reply.withHeader("X-Consul-ContentHash", reading.hash);

@@ -6,6 +6,7 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.protocol.port.Routes;
 import java.util.HashMap;
 import java.util.List;
@@ -59,9 +60,9 @@ public final class Router {
     }
 
     private static void tellMethods(HttpExchange exchange, List<Endpoint> methods) {
-        Reply reply = exchange.method().equals("OPTIONS")
-                ? Reply.EMPTY
-                : Reply.text(405, "method " + exchange.method() + " not allowed");
+        Response reply = exchange.method().equals("OPTIONS")
+                ? Responses.EMPTY
+                : Responses.text(405, "method " + exchange.method() + " not allowed");
         reply.withHeader("Allow", "OPTIONS," + methods.stream().map(Endpoint::method).collect(Collectors.joining(",")))
                 .send(exchange);
     }
@@ -69,13 +70,13 @@ public final class Router {
     private void call(HttpExchange exchange, Endpoint endpoint, Request request) {
         Operation operation = endpoint.operation().apply(request);
         boolean waits = operation.trace() == Operation.Trace.READ && request.mayWait();
-        CompletableFuture<Reply> call = gate.call(waits ? operation.lasting() : operation, exchange,
+        CompletableFuture<Response> call = gate.call(waits ? operation.lasting() : operation, exchange,
                 request.credentials(),
                 () -> endpoint.target().apply(request), caller -> endpoint.work().apply(caller, checked(request)));
         if (waits) {
             exchange.onClose(() -> call.cancel(false));
         }
-        var _ = call.thenApply(reply -> request.has("pretty") ? reply.pretty() : reply)
+        var _ = call.thenApply(reply -> request.has("pretty") ? Responses.pretty(reply) : reply)
                 .exceptionally(failure -> ConsulError.replyTo(failure, gate)).thenAccept(reply -> reply.send(exchange));
     }
 

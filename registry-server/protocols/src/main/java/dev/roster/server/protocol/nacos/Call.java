@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -10,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A request type and its handler.
  *
- * @param <A> the response: the fields of a gRPC response, or a {@link Reply}
+ * @param <A> the response: the fields of a gRPC response, or a {@link Response}
  * @param name the gRPC request type, or method and path
  * @param response the gRPC response type, empty for HTTP
  * @param operation classifies a request for the call pipeline
@@ -28,8 +29,8 @@ public record Call<A>(String name, String response, Function<Fields, Operation> 
     }
 
     /** Creates an HTTP call below {@code /nacos}. A lasting call's future is cancelled when its client disconnects. */
-    public static Call<Reply> http(String method, String path, Operation operation,
-            BiFunction<Caller, Request, CompletableFuture<Reply>> work) {
+    public static Call<Response> http(String method, String path, Operation operation,
+            BiFunction<Caller, Request, CompletableFuture<Response>> work) {
         return new Call<>(method + ' ' + path, "", _ -> operation, Call::usualTenant, work);
     }
 

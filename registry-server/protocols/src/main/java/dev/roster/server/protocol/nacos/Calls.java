@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.nacos;
 
+import dev.roster.server.protocol.port.Response;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,7 +13,7 @@ public interface Calls {
     }
 
     /** Returns the HTTP calls. */
-    default List<Call<Reply>> endpoints() {
+    default List<Call<Response>> endpoints() {
         return List.of();
     }
 

@@ -4,8 +4,7 @@ import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ProblemTable;
-import java.time.Duration;
-import java.util.Objects;
+import dev.roster.server.protocol.port.Response;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An error with a Nacos error code. An expected response, so it has no stack trace. */
@@ -41,18 +40,14 @@ public final class NacosError extends RuntimeException {
     }
 
     /** Maps any failure to an HTTP response. */
-    static Reply reply(Throwable failure, ProblemReport problem, boolean enveloped) {
+    static Response reply(Throwable failure, ProblemReport problem, boolean enveloped) {
         int status = status(problem);
         int code = ProblemTable.unwrap(failure) instanceof NacosError error ? error.code : resultCode(status);
-        Reply reply = enveloped
-                ? Reply.json(Json.object().put("code", code).put("message", problem.kind().title()).put("data",
+        Response reply = enveloped
+                ? Responses.json(Json.object().put("code", code).put("message", problem.kind().title()).put("data",
                         message(problem))).withStatus(status)
-                : Reply.text(message(problem)).withStatus(status);
-        if (status != 503 && status != 429) {
-            return reply;
-        }
-        Duration after = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
-        return reply.withHeader("Retry-After", Long.toString(Math.max(1, after.toSeconds())));
+                : Responses.text(message(problem)).withStatus(status);
+        return reply.withRetryAfter(problem);
     }
 
     private static int status(ProblemReport problem) {

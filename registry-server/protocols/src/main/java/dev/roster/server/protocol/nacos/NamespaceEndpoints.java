@@ -6,6 +6,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.util.ArrayList;
@@ -35,21 +36,21 @@ public final class NamespaceEndpoints implements Calls {
     }
 
     @Override
-    public List<Call<Reply>> endpoints() {
-        List<Call<Reply>> calls = new ArrayList<>(
-                changes("/v1/console/namespaces", "customNamespaceId", Reply.json(true)));
+    public List<Call<Response>> endpoints() {
+        List<Call<Response>> calls = new ArrayList<>(
+                changes("/v1/console/namespaces", "customNamespaceId", Responses.json(true)));
         calls.add(call("GET", "/v1/console/namespaces", READ,
-                (caller, _) -> Reply.json(Map.of("code", 200, "data", list(caller, "")))));
+                (caller, _) -> Responses.json(Map.of("code", 200, "data", list(caller, "")))));
         Map.of("/v2/console/namespace", "", "/v3/admin/core/namespace", Tenants.PUBLIC).forEach((path, publicId) -> {
-            calls.addAll(changes(path, "namespaceId", Reply.result(true)));
-            calls.add(call("GET", path + "/list", READ, (caller, _) -> Reply.result(list(caller, publicId))));
+            calls.addAll(changes(path, "namespaceId", Responses.result(true)));
+            calls.add(call("GET", path + "/list", READ, (caller, _) -> Responses.result(list(caller, publicId))));
             calls.add(call("GET", path, READ,
-                    (caller, request) -> Reply.result(get(caller, request.namespace(), publicId))));
+                    (caller, request) -> Responses.result(get(caller, request.namespace(), publicId))));
         });
         return calls;
     }
 
-    private List<Call<Reply>> changes(String path, String newId, Reply done) {
+    private List<Call<Response>> changes(String path, String newId, Response done) {
         return List.of(call("POST", path, CHECK, (caller, request) -> {
             caller.requireSomewhere(Role.EDITOR, request.namespace(), null);
             return done;
@@ -89,8 +90,8 @@ public final class NamespaceEndpoints implements Calls {
                 isPublic ? GLOBAL : CUSTOM);
     }
 
-    private static Call<Reply> call(String method, String path, Operation operation,
-            BiFunction<Caller, Request, Reply> work) {
+    private static Call<Response> call(String method, String path, Operation operation,
+            BiFunction<Caller, Request, Response> work) {
         return Call.http(method, path, operation, work.andThen(CompletableFuture::completedFuture));
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Credentials;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class OpenApi implements HttpHandler {
 
     private final CallPipeline gate;
     private final Tenants tenants;
-    private final Map<String, Call<Reply>> calls;
+    private final Map<String, Call<Response>> calls;
 
     public OpenApi(CallPipeline gate, Tenants tenants, List<Calls> parts) {
         this.gate = gate;
@@ -35,7 +36,7 @@ public final class OpenApi implements HttpHandler {
     public void handle(HttpExchange exchange) {
         String whole = exchange.path();
         String path = whole.substring(ROOT.length(), whole.length() - (whole.endsWith("/") ? 1 : 0));
-        Call<Reply> call = calls.get(exchange.method() + ' ' + path);
+        Call<Response> call = calls.get(exchange.method() + ' ' + path);
         if (call == null) {
             notServed(path).send(exchange);
             return;
@@ -45,16 +46,16 @@ public final class OpenApi implements HttpHandler {
                 .thenAccept(reply -> reply.send(exchange));
     }
 
-    private Reply notServed(String path) {
+    private Response notServed(String path) {
         String allowed = Stream.of("GET", "POST", "PUT", "PATCH", "DELETE")
                 .filter(method -> calls.containsKey(method + ' ' + path))
                 .collect(Collectors.joining(", "));
         return allowed.isEmpty()
-                ? Reply.text("Roster does not serve this part of Nacos' API").withStatus(404)
-                : Reply.text("This path takes " + allowed).withStatus(405).withHeader("Allow", allowed);
+                ? Responses.text("Roster does not serve this part of Nacos' API").withStatus(404)
+                : Responses.text("This path takes " + allowed).withStatus(405).withHeader("Allow", allowed);
     }
 
-    private CompletableFuture<Reply> pass(Call<Reply> call, HttpExchange exchange) {
+    private CompletableFuture<Response> pass(Call<Response> call, HttpExchange exchange) {
         Fields fields = Fields.of(exchange);
         Operation operation = call.operation().apply(fields);
         Credentials credentials = operation.equals(ServerCalls.LOGIN)
@@ -62,7 +63,7 @@ public final class OpenApi implements HttpHandler {
                 : credentials(exchange, fields);
         Request request = new Request(fields, call.tenant().apply(fields), tenants,
                 new Request.Source(exchange, null, credentials, exchange::header, ""));
-        CompletableFuture<Reply> reply = request.pass(gate, operation, caller -> call.work().apply(caller, request));
+        CompletableFuture<Response> reply = request.pass(gate, operation, caller -> call.work().apply(caller, request));
         if (operation.isLasting()) {
             exchange.onClose(() -> reply.cancel(false));
         }

@@ -6,6 +6,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -35,35 +36,36 @@ public final class ServerCalls implements Calls {
     }
 
     @Override
-    public List<Call<Reply>> endpoints() {
-        List<Call<Reply>> calls = new ArrayList<>();
+    public List<Call<Response>> endpoints() {
+        List<Call<Response>> calls = new ArrayList<>();
         for (String path : List.of("/v1/auth/login", "/v1/auth/users/login", "/v3/auth/user/login")) {
             calls.add(Call.http("POST", path, LOGIN, (caller, request) -> completedFuture(login(caller, request))));
         }
-        Map.of("/v1/console/health", Reply.text("OK"), "/v2/console/health", Reply.result("ok"), "/v3/admin/core/state",
-                Reply.result("ok"))
+        Map.of("/v1/console/health", Responses.text("OK"), "/v2/console/health", Responses.result("ok"),
+                "/v3/admin/core/state",
+                Responses.result("ok"))
                 .forEach((path, well) -> {
                     calls.add(status(path + "/liveness", () -> well));
                     calls.add(status(path + "/readiness", () -> ifReady(well)));
                 });
-        calls.add(status("/v1/ns/operator/metrics", () -> Reply.json(state())));
-        calls.add(status("/v2/ns/operator/metrics", () -> Reply.result(state())));
+        calls.add(status("/v1/ns/operator/metrics", () -> Responses.json(state())));
+        calls.add(status("/v2/ns/operator/metrics", () -> Responses.result(state())));
         return calls;
     }
 
-    private Reply login(Caller caller, Request request) {
+    private Response login(Caller caller, Request request) {
         String token = switch (caller.means()) {
             // The token is returned as it is, so it keeps its limits and its expiry.
             case TOKEN -> request.fields().text("password");
             case NONE -> "security-is-off";
             case PASSWORD, CERTIFICATE -> tickets.issue(caller);
         };
-        return Reply.json(Json.object().put("accessToken", token).put("tokenTtl", LOGIN_AGAIN_SECONDS)
+        return Responses.json(Json.object().put("accessToken", token).put("tokenTtl", LOGIN_AGAIN_SECONDS)
                 .put("globalAdmin", caller.may(Role.ADMIN, AccessScope.EVERYWHERE)).put("username", caller.name()))
                 .withHeader("Cache-Control", "no-store");
     }
 
-    private Reply ifReady(Reply well) {
+    private Response ifReady(Response well) {
         if (!ready.getAsBoolean()) {
             throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member is not ready"));
         }
@@ -74,7 +76,7 @@ public final class ServerCalls implements Calls {
         return Map.of("status", ready.getAsBoolean() ? "UP" : "DOWN");
     }
 
-    private static Call<Reply> status(String path, Supplier<Reply> reply) {
+    private static Call<Response> status(String path, Supplier<Response> reply) {
         return Call.http("GET", path, STATUS, (_, _) -> completedFuture(reply.get()));
     }
 }

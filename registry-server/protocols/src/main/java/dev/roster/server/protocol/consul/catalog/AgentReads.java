@@ -2,9 +2,10 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.Lookups.Found;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
@@ -60,7 +61,7 @@ final class AgentReads {
         Wire.Service service = new ShownInstance(byId(caller, request, seen)).agentService(datacenter);
         ObjectNode json = Wire.tree(service);
         String hash = Wire.uuid(json.toString()).replace("-", "");
-        return Found.ofService(service.service(), seen, hash, () -> Reply.json(json.put("ContentHash", hash)));
+        return Found.ofService(service.service(), seen, hash, () -> Responses.json(json.put("ContentHash", hash)));
     }
 
     private RegisteredInstance byId(Caller caller, Request request, RegistrySnapshot seen) {
@@ -98,13 +99,13 @@ final class AgentReads {
     }
 
     /** Load balancers look only at the HTTP status. */
-    private static Reply verdict(Request request, String status, Object body) {
+    private static Response verdict(Request request, String status, Object body) {
         int code = switch (status) {
             case Wire.PASSING -> 200;
             case Wire.WARNING -> 429;
             default -> 503;
         };
         boolean text = request.text("format").equals("text") || "text/plain".equals(request.header("Accept"));
-        return text ? Reply.text(code, status) : Wire.reply(body).withStatus(code);
+        return text ? Responses.text(code, status) : Wire.reply(body).withStatus(code);
     }
 }

@@ -4,8 +4,8 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
@@ -66,7 +66,7 @@ final class AgentWrites {
     private static Endpoint put(String path, Operation operation, BiConsumer<Caller, Request> change) {
         return Endpoint.of("PUT", "/v1/agent/" + path, operation, (caller, request) -> {
             change.accept(caller, request);
-            return Reply.EMPTY;
+            return Responses.EMPTY;
         });
     }
 

@@ -4,9 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.consul.Endpoint;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.catalog.Lookups.Found;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
@@ -34,9 +34,9 @@ final class CatalogReads {
     private final String datacenter;
 
     /** A change of a service wakes all its consumers at once, and most of them send the same query. */
-    private final Cache<Question, Reply> answers = Caffeine.newBuilder().executor(Runnable::run)
+    private final Cache<Question, Response> answers = Caffeine.newBuilder().executor(Runnable::run)
             .maximumWeight(MAX_CACHED_BYTES)
-            .weigher((Question question, Reply reply) -> 2 * question.toString().length() + reply.body().length)
+            .weigher((Question question, Response reply) -> 2 * question.toString().length() + reply.body().length)
             .build();
 
     /** The cache key: all that determines a response about one service, once access has been checked. */
@@ -104,7 +104,7 @@ final class CatalogReads {
             String name = request.requireRest("Missing service name");
             Selection selection = Selection.of(request);
             Predicate<T> filter = Lookups.filter(request, form);
-            Function<IndexedService, Reply> answer = service -> answers.get(
+            Function<IndexedService, Response> answer = service -> answers.get(
                     new Question(service.key(), service.changedAt(), form, selection, request.text("filter")),
                     _ -> Wire.reply(selection.from(service).flatMap(entries).filter(filter).iterator()));
             return Found.ofService(name, seen, "",
@@ -127,7 +127,7 @@ final class CatalogReads {
                 () -> tagsByName(entries, Wire.CatalogEntry::serviceName, Wire.CatalogEntry::serviceTags));
     }
 
-    private static <T> Reply tagsByName(Stream<T> entries, Function<T, String> name,
+    private static <T> Response tagsByName(Stream<T> entries, Function<T, String> name,
             Function<T, Collection<String>> tags) {
         Map<String, Set<String>> all = new TreeMap<>();
         entries.forEach(

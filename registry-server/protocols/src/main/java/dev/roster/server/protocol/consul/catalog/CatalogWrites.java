@@ -5,8 +5,9 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.RegisteredInstance;
@@ -58,7 +59,7 @@ final class CatalogWrites {
         }
     }
 
-    private Reply register(Caller caller, Request request) {
+    private Response register(Caller caller, Request request) {
         Fields fields = request.json();
         RegistrySnapshot seen = registrar.forChange(caller);
         List<RegisteredInstance> present = seen.withAlias(ConsulTraits.PROTOCOL, ConsulTraits.nodeAlias(node(fields)));
@@ -73,7 +74,7 @@ final class CatalogWrites {
         Registrar.requireAll(caller, others);
         service.ifPresent(given -> registrar.register(caller, seen, given, false));
         others.forEach(other -> registrar.redefine(caller, other.key(), node::apply));
-        return Reply.of(true);
+        return Responses.of(true);
     }
 
     private String node(Fields fields) {
@@ -126,7 +127,7 @@ final class CatalogWrites {
         }
     }
 
-    private Reply deregister(Caller caller, Request request) {
+    private Response deregister(Caller caller, Request request) {
         Fields fields = request.json();
         List<RegisteredInstance> present = Registrar.onNode(registrar.forChange(caller), node(fields));
         String service = fields.text("ServiceID");
@@ -143,7 +144,7 @@ final class CatalogWrites {
             Registrar.requireAll(caller, gone);
             gone.forEach(instance -> registrar.deregister(caller, instance.key()));
         }
-        return Reply.of(true);
+        return Responses.of(true);
     }
 
     /** A dry run on each instance also detects size violations before anything is written. */

@@ -5,9 +5,9 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Queries.Reading;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.filter.Filter;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AccessScope;
@@ -48,16 +48,16 @@ final class Lookups {
 
     /** What was found, and how to wait until it may be different. */
     record Found(Reading reading, Function<RegistryIndex, CompletableFuture<?>> change, boolean costly) {
-        static Found ofService(String service, RegistrySnapshot seen, String hash, Supplier<Reply> reply) {
+        static Found ofService(String service, RegistrySnapshot seen, String hash, Supplier<Response> reply) {
             return new Found(new Reading(seen.changedAt(service), hash, reply), index -> index.changeOf(service, seen),
                     false);
         }
 
-        static Found ofNames(RegistrySnapshot seen, Supplier<Reply> reply) {
+        static Found ofNames(RegistrySnapshot seen, Supplier<Response> reply) {
             return new Found(new Reading(seen.catalogChangedAt(), reply), index -> index.catalogChange(seen), false);
         }
 
-        static Found ofAll(RegistrySnapshot seen, Supplier<Reply> reply) {
+        static Found ofAll(RegistrySnapshot seen, Supplier<Response> reply) {
             return new Found(new Reading(seen.changedAt(), reply), index -> index.anyChange(seen), true);
         }
     }
@@ -81,7 +81,7 @@ final class Lookups {
         });
     }
 
-    private CompletableFuture<Reply> answer(Caller caller, Request request, Lookup lookup) {
+    private CompletableFuture<Response> answer(Caller caller, Request request, Lookup lookup) {
         // Cleared before the wait, so that it does not pin an old registry snapshot.
         AtomicReference<@Nullable Found> last = new AtomicReference<>();
         Supplier<Reading> read = () -> {
@@ -100,7 +100,7 @@ final class Lookups {
                 : queries.answerLocally(request, read, change);
     }
 
-    private Reply inTurn(Supplier<Reply> reply) {
+    private Response inTurn(Supplier<Response> reply) {
         turns.acquireUninterruptibly();
         try {
             return reply.get();

@@ -2,8 +2,9 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.consul.ConsulError;
-import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.filter.Filter;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckStatus;
 import java.io.ByteArrayOutputStream;
@@ -100,10 +101,10 @@ final class Wire {
     }
 
     /** Returns JSON of records, maps, lists and iterators. */
-    static Reply reply(@Nullable Object value) {
+    static Response reply(@Nullable Object value) {
         BoundedBytes bytes = new BoundedBytes();
         JSON.writeValue(bytes, value);
-        return Reply.raw(bytes.toByteArray()).withHeader("Content-Type", "application/json");
+        return Responses.raw(bytes.toByteArray()).withHeader("Content-Type", "application/json");
     }
 
     /** Returns entries ordered by a key; of those with the same key the last. */

@@ -2,8 +2,9 @@ package dev.roster.server.protocol.consul.keys;
 
 import dev.roster.server.kv.consul.IndexedRead;
 import dev.roster.server.protocol.consul.Queries;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,8 +31,8 @@ public final class BlockingReads {
     }
 
     /** A waiting query does not retain its result, which may be large. */
-    <T> CompletableFuture<Reply> answer(Request request, Supplier<IndexedRead<T>> read,
-            Function<List<T>, Reply> reply) {
+    <T> CompletableFuture<Response> answer(Request request, Supplier<IndexedRead<T>> read,
+            Function<List<T>, Response> reply) {
         AtomicReference<@Nullable IndexedRead<T>> last = new AtomicReference<>();
         return queries.answerFresh(request, () -> {
             IndexedRead<T> seen = read.get();
@@ -40,8 +41,8 @@ public final class BlockingReads {
         }, _ -> Objects.requireNonNull(last.getAndSet(null)).change(waker));
     }
 
-    static <T> Reply listOf(List<T> items, BiConsumer<JsonGenerator, T> writer) {
-        return Reply.written(json -> {
+    static <T> Response listOf(List<T> items, BiConsumer<JsonGenerator, T> writer) {
+        return Responses.written(json -> {
             json.writeStartArray();
             items.forEach(item -> writer.accept(json, item));
             json.writeEndArray();

@@ -14,8 +14,9 @@ import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class KvEndpoints {
 
     private static final String PATH = "/v1/kv/";
     private static final String NO_KEY = "Missing key name";
-    private static final Reply NOT_FOUND = Reply.EMPTY.withStatus(404);
+    private static final Response NOT_FOUND = Responses.EMPTY.withStatus(404);
     private static final Pattern SPARE_SLASHES = Pattern.compile("^/+|(?<=/)/+");
 
     private static final Operation GET = Operation.read("kv.get");
@@ -63,7 +64,7 @@ public final class KvEndpoints {
     }
 
     /** Consul redirects a path with spare slashes to the one without them, and readers follow. */
-    private CompletableFuture<Reply> get(Caller caller, Request request) {
+    private CompletableFuture<Response> get(Caller caller, Request request) {
         String key = SPARE_SLASHES.matcher(request.rest()).replaceAll("");
         if (request.has("keys")) {
             // Consul has always taken this spelling too.
@@ -80,14 +81,16 @@ public final class KvEndpoints {
             throw new ConsulError(400, NO_KEY);
         }
         return reads.answer(request, () -> entries.find(caller, key),
-                found -> (request.has("raw") && !found.isEmpty()) ? Reply.raw(found.getFirst().bytes()) : reply(found));
+                found -> (request.has("raw") && !found.isEmpty())
+                        ? Responses.raw(found.getFirst().bytes())
+                        : reply(found));
     }
 
-    private static Reply reply(List<Entry> found) {
+    private static Response reply(List<Entry> found) {
         return found.isEmpty() ? NOT_FOUND : BlockingReads.listOf(found, EntryJson::write);
     }
 
-    private Reply put(Caller caller, Request request) {
+    private Response put(Caller caller, Request request) {
         String condition = oneOf(request, "cas", "acquire", "release");
         Verb verb = switch (condition) {
             case "cas" -> Verb.CAS;
@@ -100,7 +103,7 @@ public final class KvEndpoints {
                 request.unsigned("cas"), request.text(verb == Verb.LOCK ? "acquire" : "release")));
     }
 
-    private Reply delete(Caller caller, Request request) {
+    private Response delete(Caller caller, Request request) {
         Verb verb = switch (oneOf(request, "cas", "recurse")) {
             case "cas" -> Verb.DELETE_CAS;
             case "recurse" -> Verb.DELETE_TREE;
@@ -120,7 +123,7 @@ public final class KvEndpoints {
     }
 
     /** Rejects extra slashes: scripts send them for unset variables, and the cleaned path could match too much. */
-    private Reply take(Caller caller, Step step) {
+    private Response take(Caller caller, Step step) {
         if (SPARE_SLASHES.matcher(step.key()).find()) {
             throw ConsulError.invalid("key", step.key(), "a name before each slash");
         }
@@ -128,6 +131,6 @@ public final class KvEndpoints {
         if (!failures.isEmpty() && failures.getFirst().reason() == TransactionResult.Reason.NO_SESSION) {
             throw new ConsulError(500, EntryJson.explain(step, failures.getFirst()));
         }
-        return Reply.of(failures.isEmpty());
+        return Responses.of(failures.isEmpty());
     }
 }

@@ -6,9 +6,10 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
@@ -47,13 +48,13 @@ public final class SessionEndpoints {
                 Endpoint.async("GET", PATH + "node/", Operation.read("session.node"), this::ofNode));
     }
 
-    private Reply create(Caller caller, Request request) {
+    private Response create(Caller caller, Request request) {
         Fields body = request.json();
         Session.Terms terms = SessionJson.read(body, ConsulTraits.nodeOf(request.address()));
         Duration ending = SessionJson.timeout(body, timeout);
         requireHealthy(caller, terms);
         String id = sessions.create(caller, terms, ending);
-        return Reply.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject());
+        return Responses.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject());
     }
 
     private void requireHealthy(Caller caller, Session.Terms terms) {
@@ -65,27 +66,27 @@ public final class SessionEndpoints {
         }
     }
 
-    private Reply destroy(Caller caller, Request request) {
+    private Response destroy(Caller caller, Request request) {
         sessions.destroy(caller, request.requireRest(NO_ID));
-        return Reply.of(true);
+        return Responses.of(true);
     }
 
-    private Reply renew(Caller caller, Request request) {
+    private Response renew(Caller caller, Request request) {
         String id = request.requireRest(NO_ID);
         return SessionJson.reply(List.of(sessions.renew(caller, id)
                 .orElseThrow(() -> new ConsulError(404, "Session id '" + id + "' not found"))));
     }
 
-    private CompletableFuture<Reply> info(Caller caller, Request request) {
+    private CompletableFuture<Response> info(Caller caller, Request request) {
         String id = request.requireRest(NO_ID);
         return reads.answer(request, () -> sessions.find(caller, id), SessionJson::reply);
     }
 
-    private CompletableFuture<Reply> list(Caller caller, Request request) {
+    private CompletableFuture<Response> list(Caller caller, Request request) {
         return reads.answer(request, () -> sessions.list(caller, _ -> true), SessionJson::reply);
     }
 
-    private CompletableFuture<Reply> ofNode(Caller caller, Request request) {
+    private CompletableFuture<Response> ofNode(Caller caller, Request request) {
         String node = request.requireRest("Missing node name");
         return reads.answer(request,
                 () -> sessions.list(caller, session -> session.terms().node().equalsIgnoreCase(node)),

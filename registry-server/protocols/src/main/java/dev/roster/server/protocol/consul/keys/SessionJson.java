@@ -3,7 +3,7 @@ package dev.roster.server.protocol.consul.keys;
 import dev.roster.server.kv.consul.Session;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.protocol.consul.Reply;
+import dev.roster.server.protocol.port.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +62,7 @@ final class SessionJson {
         return ttl.map(given -> given.multipliedBy(TTL_FACTOR)).orElse(withoutTtl);
     }
 
-    static Reply reply(List<Session> sessions) {
+    static Response reply(List<Session> sessions) {
         return BlockingReads.listOf(sessions, SessionJson::write);
     }
 

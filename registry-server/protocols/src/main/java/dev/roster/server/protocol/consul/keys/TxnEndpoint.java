@@ -11,8 +11,9 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.protocol.consul.Reply;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -47,12 +48,12 @@ public final class TxnEndpoint {
                 Endpoint.of("PUT", "/v1/txn", TXN, this::commit).about(_ -> Map.of("tree", Tree.Kind.CONSUL.label())));
     }
 
-    private Reply commit(Caller caller, Request request) {
+    private Response commit(Caller caller, Request request) {
         List<Step> steps = read(Fields.parseList(request.body()));
         TransactionResult verdict = transactions.commit(caller, steps, request.isStale());
-        Reply reply = verdict.failures().isEmpty()
-                ? Reply.written(json -> writeResults(json, verdict))
-                : Reply.written(json -> writeErrors(json, steps, verdict)).withStatus(409);
+        Response reply = verdict.failures().isEmpty()
+                ? Responses.written(json -> writeResults(json, verdict))
+                : Responses.written(json -> writeErrors(json, steps, verdict)).withStatus(409);
         return reply.withHeader("X-Consul-KnownLeader", Boolean.toString(cluster.state().leader() != null))
                 .withHeader("X-Consul-LastContact", "0");
     }

@@ -7,6 +7,7 @@ import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.Ids;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Role;
@@ -40,25 +41,27 @@ final class Calls {
     static boolean allows(HttpExchange exchange, String... methods) {
         boolean allowed = List.of(methods).contains(exchange.method());
         if (!allowed) {
-            Reply.text(405, "Method Not Allowed\n").send(exchange, Map.of("Allow", String.join(",", methods)));
+            Responses.text(405, "Method Not Allowed\n").withHeaders(Map.of("Allow", String.join(",", methods)))
+                    .send(exchange);
         }
         return allowed;
     }
 
-    void answer(HttpExchange exchange, Operation operation, Function<Caller, Reply> work) {
+    void answer(HttpExchange exchange, Operation operation, Function<Caller, Response> work) {
         answer(exchange, operation, Map.of(), work);
     }
 
     /**
      * @param target the member, user or role that the request names, if any, under its field name in the audit log
      */
-    void answer(HttpExchange exchange, Operation operation, Map<String, String> target, Function<Caller, Reply> work) {
+    void answer(HttpExchange exchange, Operation operation, Map<String, String> target,
+            Function<Caller, Response> work) {
         // As in etcd, wrong credentials do no harm where none are needed.
         Credentials credentials = operation.isOpen() ? null : exchange.credentials();
         var _ = gate
                 .call(operation.blocking(), exchange, credentials, () -> target,
                         caller -> completedFuture(work.apply(caller)))
                 .exceptionally(failure -> HttpError.of(failure, String.join("", target.values()), gate).reply())
-                .thenAccept(reply -> reply.send(exchange, Map.of(CLUSTER_ID, clusterId(cluster.state()))));
+                .thenAccept(reply -> reply.withHeaders(Map.of(CLUSTER_ID, clusterId(cluster.state()))).send(exchange));
     }
 }

@@ -3,6 +3,7 @@ package dev.roster.server.protocol.etcd.v2;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.etcd.AdminException;
+import dev.roster.server.protocol.port.Response;
 
 /** An error outside {@code /v2/keys}: a status and a message. An expected response, so it has no stack trace. */
 final class HttpError extends RuntimeException {
@@ -57,7 +58,7 @@ final class HttpError extends RuntimeException {
         return new HttpError(404, "No such member: " + id);
     }
 
-    Reply reply() {
-        return Reply.json(status, Json.object().put("message", getMessage()));
+    Response reply() {
+        return Responses.json(status, Json.object().put("message", getMessage()));
     }
 }

@@ -5,6 +5,7 @@ import dev.roster.server.kv.KeyException;
 import dev.roster.server.kv.etcd2.NodeException;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.port.Response;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An error at {@code /v2/keys}, in etcd's format. An expected response, so it has no stack trace. */
@@ -105,11 +106,11 @@ final class KeyError extends RuntimeException {
         return index;
     }
 
-    Reply reply() {
+    Response reply() {
         ObjectNode body = Json.object().put("errorCode", code.number).put("message", code.message);
         if (!detail.isEmpty()) {
             body.put("cause", detail);
         }
-        return Reply.line(code.status, body.put("index", index));
+        return Responses.line(code.status, body.put("index", index));
     }
 }

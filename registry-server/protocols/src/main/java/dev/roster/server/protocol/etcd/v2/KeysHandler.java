@@ -16,6 +16,7 @@ import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.Response;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -70,8 +71,8 @@ final class KeysHandler {
                 .call(GET, exchange, exchange.credentials(),
                         caller -> tree.get(caller, get.path(), get.recursive(), get.quorum()))
                 .whenComplete((_, failure) -> counts.countGet(failure))
-                .thenAccept(found -> new Reply(200, Reply.JSON, EventJson.of(found.listing(), clock.instant()))
-                        .send(exchange, headers(found.index())));
+                .thenAccept(found -> Response.of(200, Responses.JSON, EventJson.of(found.listing(), clock.instant()))
+                        .withHeaders(headers(found.index())).send(exchange));
     }
 
     private CompletableFuture<?> write(HttpExchange exchange, KeyRequest.Write write) {
@@ -80,7 +81,7 @@ final class KeysHandler {
                 .call(operation(change), exchange, exchange.credentials(), () -> target(change.path()),
                         caller -> tree.change(caller, change))
                 .whenComplete((_, failure) -> counts.countChange(change.action(), failure))
-                .thenAccept(event -> reply(event, write.terse()).send(exchange, headers(event.index())));
+                .thenAccept(event -> reply(event, write.terse()).withHeaders(headers(event.index())).send(exchange));
     }
 
     private static Operation operation(NodeChange change) {
@@ -95,11 +96,11 @@ final class KeysHandler {
                 path.isRoot() ? "/" : KeyText.of(path.text().getBytes(UTF_8)));
     }
 
-    private static Reply reply(NodeEvent event, boolean terse) {
+    private static Response reply(NodeEvent event, boolean terse) {
         int status = event.previous() == null ? 201 : 200;
         return terse
-                ? Reply.line(status, Json.object().put("action", EventJson.action(event)))
-                : new Reply(status, Reply.JSON, EventJson.of(event));
+                ? Responses.line(status, Json.object().put("action", EventJson.action(event)))
+                : Response.of(status, Responses.JSON, EventJson.of(event));
     }
 
     private CompletableFuture<?> watch(HttpExchange exchange, KeyRequest.Wait wait) {
@@ -116,14 +117,14 @@ final class KeysHandler {
 
     private Map<String, String> headers(long index) {
         ClusterView.ClusterState state = cluster.state();
-        return Map.of("Content-Type", Reply.JSON, Calls.CLUSTER_ID, Calls.clusterId(state), "X-Etcd-Index",
+        return Map.of("Content-Type", Responses.JSON, Calls.CLUSTER_ID, Calls.clusterId(state), "X-Etcd-Index",
                 Long.toString(index),
                 "X-Raft-Index", Long.toString(state.revision()), "X-Raft-Term", Long.toString(state.term()));
     }
 
     private void refuse(HttpExchange exchange, Throwable failure) {
         KeyError error = KeyError.of(failure, gate);
-        error.reply().send(exchange, Map.of(Calls.CLUSTER_ID, Calls.clusterId(cluster.state()), "X-Etcd-Index",
-                Long.toString(error.index())));
+        error.reply().withHeaders(Map.of(Calls.CLUSTER_ID, Calls.clusterId(cluster.state()), "X-Etcd-Index",
+                Long.toString(error.index()))).send(exchange);
     }
 }

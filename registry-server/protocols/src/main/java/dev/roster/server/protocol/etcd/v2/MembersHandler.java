@@ -28,7 +28,7 @@ final class MembersHandler {
 
     void machines(HttpExchange exchange) {
         if (Calls.allows(exchange, "GET", "HEAD")) {
-            calls.answer(exchange, LIST, _ -> Reply.text(200,
+            calls.answer(exchange, LIST, _ -> Responses.text(200,
                     members.list().stream().flatMap(member -> member.clientUrls().stream()).sorted()
                             .collect(Collectors.joining(", "))));
         }
@@ -47,13 +47,13 @@ final class MembersHandler {
             });
             case "PUT" -> calls.answer(exchange, UPDATE, Map.of("member", name), caller -> {
                 members.update(caller, id(name), peerUrls(exchange));
-                return Reply.NO_CONTENT;
+                return Responses.NO_CONTENT;
             });
             case "DELETE" -> calls.answer(exchange, REMOVE, Map.of("member", name), caller -> {
                 members.remove(caller, id(name));
-                return Reply.NO_CONTENT;
+                return Responses.NO_CONTENT;
             });
-            default -> calls.answer(exchange, LIST, _ -> Reply.line(200, get(name)));
+            default -> calls.answer(exchange, LIST, _ -> Responses.line(200, get(name)));
         }
     }
 
@@ -80,8 +80,8 @@ final class MembersHandler {
 
     private static List<String> peerUrls(HttpExchange exchange) {
         String type = Objects.toString(exchange.header("Content-Type"), "").split(";", 2)[0].strip();
-        if (!type.equalsIgnoreCase(Reply.JSON)) {
-            throw new HttpError(415, "Bad Content-Type " + type + ", accept " + Reply.JSON);
+        if (!type.equalsIgnoreCase(Responses.JSON)) {
+            throw new HttpError(415, "Bad Content-Type " + type + ", accept " + Responses.JSON);
         }
         return Json.texts(Json.body(exchange).path("peerURLs"));
     }

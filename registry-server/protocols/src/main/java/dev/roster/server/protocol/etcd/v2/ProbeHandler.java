@@ -5,6 +5,7 @@ import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,15 +40,15 @@ final class ProbeHandler {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, HEALTH,
                     _ -> isHealthy()
-                            ? Reply.text(200, "{\"health\":\"true\"}")
-                            : Reply.text(503, "{\"health\":\"false\"}\n"));
+                            ? Responses.text(200, "{\"health\":\"true\"}")
+                            : Responses.text(503, "{\"health\":\"false\"}\n"));
         }
     }
 
     void version(HttpExchange exchange) {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, VERSION,
-                    _ -> Reply.json(200,
+                    _ -> Responses.json(200,
                             Json.object().put("etcdserver", EtcdMembers.VERSION).put("etcdcluster", "3.4.0")));
         }
     }
@@ -57,7 +58,7 @@ final class ProbeHandler {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, METRICS, _ -> {
                 ClusterView.ClusterState state = cluster.state();
-                return new Reply(200, "text/plain; version=0.0.4; charset=utf-8",
+                return Response.of(200, "text/plain; version=0.0.4; charset=utf-8",
                         gauge("etcd_server_has_leader", state.leader() == null ? 0 : 1)
                                 + gauge("etcd_server_is_leader", state.isLedByMember() ? 1 : 0)
                                 + residentBytes().map(bytes -> gauge("process_resident_memory_bytes", bytes))

@@ -5,6 +5,7 @@ import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdRoles.Permission;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -38,7 +39,7 @@ final class RolesHandler {
             case "PUT" -> calls.answer(exchange, PUT, target, caller -> put(caller, role, Json.body(exchange)));
             case "DELETE" -> calls.answer(exchange, DELETE, target, caller -> delete(caller, role));
             default -> calls.answer(exchange, GET, target,
-                    caller -> Reply.line(200, role.isEmpty() ? list(caller) : get(caller, role)));
+                    caller -> Responses.line(200, role.isEmpty() ? list(caller) : get(caller, role)));
         }
     }
 
@@ -57,7 +58,7 @@ final class RolesHandler {
         return Json.object().putPOJO("roles", roles.list(caller).stream().map(role -> get(caller, role)).toList());
     }
 
-    private Reply put(Caller caller, String role, JsonNode body) {
+    private Response put(Caller caller, String role, JsonNode body) {
         requireChangeable(caller, role);
         if (!Json.text(body.path("role")).equals(role)) {
             throw new HttpError(400, "Role JSON name does not match the name in the URL");
@@ -67,13 +68,13 @@ final class RolesHandler {
         PathPatterns revoked = PathPatterns.parse(body.path("revoke"));
         if (granted.isEmpty() && revoked.isEmpty()) {
             create(caller, role, initial.toPermissions());
-            return Reply.line(201, get(caller, role));
+            return Responses.line(201, get(caller, role));
         }
         if (!initial.isEmpty()) {
             throw new HttpError(400, "Role JSON contains both permissions and grant/revoke");
         }
         roles.change(caller, role, before -> PathPatterns.of(before).changed(granted, revoked).toPermissions());
-        return Reply.line(200, get(caller, role));
+        return Responses.line(200, get(caller, role));
     }
 
     private void create(Caller caller, String role, List<Permission> permissions) {
@@ -83,11 +84,11 @@ final class RolesHandler {
         }
     }
 
-    private Reply delete(Caller caller, String role) {
+    private Response delete(Caller caller, String role) {
         requireChangeable(caller, role);
         try {
             roles.delete(caller, role);
-            return Reply.DONE;
+            return Responses.DONE;
         } catch (AdminException e) {
             // etcd words it differently here.
             throw e.reason() == AdminException.Reason.ROLE_NOT_FOUND

@@ -90,7 +90,7 @@ final class StatsHandler {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, STATS, caller -> {
                 caller.requireSomewhere(Tree.READ, tree.namespace(), AccessScope.Kind.KV);
-                return Reply.json(200, stats.apply(cluster.state()));
+                return Responses.json(200, stats.apply(cluster.state()));
             });
         }
     }

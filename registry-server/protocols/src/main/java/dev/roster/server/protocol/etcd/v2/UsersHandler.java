@@ -4,6 +4,7 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.EtcdUsers;
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -40,7 +41,7 @@ final class UsersHandler {
             return;
         }
         if (exchange.method().equals("GET")) {
-            calls.answer(exchange, STATUS, _ -> Reply.line(200, Json.object().put("enabled", users.isEnabled())));
+            calls.answer(exchange, STATUS, _ -> Responses.line(200, Json.object().put("enabled", users.isEnabled())));
             return;
         }
         calls.answer(exchange, SWITCH, caller -> {
@@ -49,7 +50,7 @@ final class UsersHandler {
             } else {
                 users.disable(caller);
             }
-            return Reply.DONE;
+            return Responses.DONE;
         });
     }
 
@@ -61,7 +62,7 @@ final class UsersHandler {
         switch (exchange.method()) {
             case "PUT" -> calls.answer(exchange, PUT, target, caller -> put(caller, user, Json.body(exchange)));
             case "DELETE" -> calls.answer(exchange, DELETE, target, caller -> delete(caller, user));
-            default -> calls.answer(exchange, GET, target, caller -> Reply.line(200, get(caller, user)));
+            default -> calls.answer(exchange, GET, target, caller -> Responses.line(200, get(caller, user)));
         }
     }
 
@@ -82,7 +83,7 @@ final class UsersHandler {
         return json;
     }
 
-    private Reply put(Caller caller, String user, JsonNode body) {
+    private Response put(Caller caller, String user, JsonNode body) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (!Json.text(body.path("user")).equals(user)) {
             throw new HttpError(400, "User JSON name does not match the name in the URL");
@@ -93,14 +94,14 @@ final class UsersHandler {
         List<String> revoked = Json.texts(body.path("revoke"));
         if (granted.isEmpty() && revoked.isEmpty() && (!initial.isEmpty() || !exists(caller, user))) {
             create(caller, user, password, initial);
-            return Reply.line(initial.isEmpty() ? 201 : 200,
+            return Responses.line(initial.isEmpty() ? 201 : 200,
                     Json.object().put("user", user).putPOJO("roles", orNull(initial)));
         }
         if (!initial.isEmpty()) {
             throw new HttpError(400, "User JSON contains both roles and grant/revoke");
         }
         update(caller, user, password, granted, revoked);
-        return Reply.line(200, Json.object().put("user", user).putPOJO("roles", users.rolesOf(caller, user)));
+        return Responses.line(200, Json.object().put("user", user).putPOJO("roles", users.rolesOf(caller, user)));
     }
 
     private void create(Caller caller, String user, String password, List<String> initial) {
@@ -134,14 +135,14 @@ final class UsersHandler {
         revoked.forEach(role -> users.revoke(caller, user, role));
     }
 
-    private Reply delete(Caller caller, String user) {
+    private Response delete(Caller caller, String user) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (!exists(caller, user)) {
             // etcd has no full stop here.
             throw HttpError.ofAuth(404, "User " + user + " does not exist");
         }
         users.delete(caller, user);
-        return Reply.DONE;
+        return Responses.DONE;
     }
 
     private boolean exists(Caller caller, String user) {

@@ -13,8 +13,8 @@ import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class ConfigCalls implements Calls {
     }
 
     @Override
-    public List<Call<Reply>> endpoints() {
+    public List<Call<Response>> endpoints() {
         return Stream.concat(new ConfigEndpoints(configs).calls().stream(),
                 Stream.of(new LongPolls(configs, signals, readers).call())).toList();
     }

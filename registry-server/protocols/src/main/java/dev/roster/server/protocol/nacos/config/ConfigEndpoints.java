@@ -14,8 +14,9 @@ import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.nacos.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -49,23 +50,25 @@ final class ConfigEndpoints {
         this.configs = configs;
     }
 
-    List<Call<Reply>> calls() {
+    List<Call<Response>> calls() {
         return List.of(
                 Call.http("GET", V1, Configs.GET, this::getV1)
                         .withOperation(fields -> fields.has("search") ? SEARCH : Configs.GET),
                 Call.http("GET", V2, Configs.GET,
                         (caller, request) -> deliver(caller, request,
-                                (reading, found) -> Reply.result(reading.content(found)))),
+                                (reading, found) -> Responses.result(reading.content(found)))),
                 Call.http("GET", "/v3/client/cs/config", Configs.GET,
                         (caller, request) -> deliver(caller, request,
-                                (reading, found) -> Reply.result(configs.answer(reading, found)))),
-                Call.http("GET", V3, Configs.GET, (caller, request) -> detail(caller, request, Reply::result)),
-                Call.http("GET", V3 + "/list", SEARCH, (caller, request) -> search(caller, request, Reply::result)),
-                publish(V1, Reply.json(true)), publish(V2, Reply.result(true)), publish(V3, Reply.result(true)),
-                remove(V1, Reply.json(true)), remove(V2, Reply.result(true)), remove(V3, Reply.result(true)));
+                                (reading, found) -> Responses.result(configs.answer(reading, found)))),
+                Call.http("GET", V3, Configs.GET, (caller, request) -> detail(caller, request, Responses::result)),
+                Call.http("GET", V3 + "/list", SEARCH, (caller, request) -> search(caller, request, Responses::result)),
+                publish(V1, Responses.json(true)), publish(V2, Responses.result(true)),
+                publish(V3, Responses.result(true)),
+                remove(V1, Responses.json(true)), remove(V2, Responses.result(true)),
+                remove(V3, Responses.result(true)));
     }
 
-    private Call<Reply> publish(String path, Reply done) {
+    private Call<Response> publish(String path, Response done) {
         return Call.http("POST", path, Configs.PUBLISH, (caller, request) -> {
             if (!configs.publish(caller, request, request.fields())) {
                 throw new NacosError(ProblemKind.CONFLICT, CONFLICT, Configs.CAS_FAILED);
@@ -74,39 +77,39 @@ final class ConfigEndpoints {
         });
     }
 
-    private Call<Reply> remove(String path, Reply done) {
+    private Call<Response> remove(String path, Response done) {
         return Call.http("DELETE", path, Configs.REMOVE, (caller, request) -> {
             configs.remove(caller, request);
             return completedFuture(done);
         });
     }
 
-    private CompletableFuture<Reply> getV1(Caller caller, Request request) {
+    private CompletableFuture<Response> getV1(Caller caller, Request request) {
         if (request.fields().has("search")) {
-            return search(caller, request, Reply::json);
+            return search(caller, request, Responses::json);
         }
         return request.fields().text("show").equals("all")
-                ? detail(caller, request, Reply::json)
+                ? detail(caller, request, Responses::json)
                 : deliver(caller, request, this::raw);
     }
 
     /** Always plain text, so that no browser runs what was published as HTML. */
-    private Reply raw(Reading reading, Document found) {
-        return Reply.text(reading.content(found)).withHeader("Content-MD5", configs.md5(reading, found))
+    private Response raw(Reading reading, Document found) {
+        return Responses.text(reading.content(found)).withHeader("Content-MD5", configs.md5(reading, found))
                 .withHeader("Config-Type", found.type().word())
                 .withHeader("Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME
                         .format(found.entry().publishedAt().atOffset(ZoneOffset.UTC)));
     }
 
-    private CompletableFuture<Reply> deliver(Caller caller, Request request,
-            BiFunction<Reading, Document, Reply> form) {
+    private CompletableFuture<Response> deliver(Caller caller, Request request,
+            BiFunction<Reading, Document, Response> form) {
         NacosName name = Configs.name(request.fields());
         return read(caller, request, Configs.client(request, Map.of()),
                 reading -> form.apply(reading, get(reading, name)));
     }
 
     /** Management reads return the current version, even during a gray release. */
-    private CompletableFuture<Reply> detail(Caller caller, Request request, Function<Object, Reply> form) {
+    private CompletableFuture<Response> detail(Caller caller, Request request, Function<Object, Response> form) {
         NacosName name = Configs.name(request.fields());
         return read(caller, request, GrayClient.UNKNOWN, reading -> {
             Document found = get(reading, name);
@@ -114,7 +117,7 @@ final class ConfigEndpoints {
         });
     }
 
-    private CompletableFuture<Reply> search(Caller caller, Request request, Function<Object, Reply> form) {
+    private CompletableFuture<Response> search(Caller caller, Request request, Function<Object, Response> form) {
         Fields fields = request.fields();
         for (String filter : List.of("appName", "config_tags", "configTags", "config_detail", "configDetail", "type",
                 "types")) {
@@ -150,8 +153,8 @@ final class ConfigEndpoints {
         }
     }
 
-    private CompletableFuture<Reply> read(Caller caller, Request request, GrayClient client,
-            Function<Reading, Reply> work) {
+    private CompletableFuture<Response> read(Caller caller, Request request, GrayClient client,
+            Function<Reading, Response> work) {
         return configs.read(caller, request, client,
                 reading -> work.apply(reading).withHeader("Cache-Control", "no-cache,no-store"));
     }

@@ -10,8 +10,9 @@ import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.nacos.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -60,15 +61,15 @@ final class LongPolls {
         this.readers = readers;
     }
 
-    Call<Reply> call() {
+    Call<Response> call() {
         return Call.http("POST", "/v1/cs/configs/listener", Operation.read("config.poll").lasting(), this::poll)
                 .withTenant(fields -> Entry.parse(fields.required(FIELD).split(END_OF_ENTRY, 2)[0]).tenant);
     }
 
-    private CompletableFuture<Reply> poll(Caller caller, Request request) {
+    private CompletableFuture<Response> poll(Caller caller, Request request) {
         Map<NacosName, String> known = known(request);
         long waitMillis = waitMillis(request);
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        CompletableFuture<Response> answer = new CompletableFuture<>();
         var _ = configs.read(caller, request, Configs.client(request, Map.of()), reading -> reading)
                 .thenAcceptAsync(reading -> {
                     if (waitMillis > 0) {
@@ -86,7 +87,7 @@ final class LongPolls {
     }
 
     private void follow(Caller caller, Request request, Reading first, Map<NacosName, String> known,
-            CompletableFuture<Reply> answer) {
+            CompletableFuture<Response> answer) {
         Recheck recheck = new Recheck(readers, () -> {
             List<NacosName> changed = configs.changed(first.again(), known);
             if (!changed.isEmpty()) {
@@ -102,9 +103,9 @@ final class LongPolls {
     }
 
     /** Charges a poll's memory to its connection, and schedules its timeout. */
-    private static void keep(Peer peer, long bytes, long waitMillis, CompletableFuture<Reply> answer) {
+    private static void keep(Peer peer, long bytes, long waitMillis, CompletableFuture<Response> answer) {
         peer.hold(bytes);
-        Future<?> timeout = peer.executor().schedule(() -> answer.complete(Reply.text("")), waitMillis,
+        Future<?> timeout = peer.executor().schedule(() -> answer.complete(Responses.text("")), waitMillis,
                 TimeUnit.MILLISECONDS);
         var _ = answer.whenComplete((_, _) -> {
             timeout.cancel(false);
@@ -131,10 +132,10 @@ final class LongPolls {
                 : Math.min(timeout - MARGIN_MILLIS, MAX_WAIT_MILLIS);
     }
 
-    private static Reply reply(String tenant, List<NacosName> changed) {
+    private static Response reply(String tenant, List<NacosName> changed) {
         String end = (tenant.isEmpty() ? "" : END_OF_WORD + tenant) + END_OF_ENTRY;
         String text = changed.stream().map(name -> name.dataId() + END_OF_WORD + name.group() + end)
                 .collect(Collectors.joining());
-        return Reply.text(text.isEmpty() ? "" : URLEncoder.encode(text, StandardCharsets.UTF_8) + '\n');
+        return Responses.text(text.isEmpty() ? "" : URLEncoder.encode(text, StandardCharsets.UTF_8) + '\n');
     }
 }

@@ -4,8 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Call;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.nacos.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,18 +27,18 @@ enum Generation {
     }
 
     /** Returns a call that responds with data. */
-    Call<Reply> call(String method, String path, Operation operation,
+    Call<Response> call(String method, String path, Operation operation,
             BiFunction<Caller, Request, CompletableFuture<?>> work) {
         return Call.http(method, root + path, operation,
                 (caller, request) -> work.apply(caller, request)
-                        .thenApply(data -> this == V1 ? Reply.json(data) : Reply.result(data)));
+                        .thenApply(data -> this == V1 ? Responses.json(data) : Responses.result(data)));
     }
 
     /** Returns a call that responds only with "ok". */
-    Call<Reply> change(String method, String path, Operation operation, BiConsumer<Caller, Request> work) {
+    Call<Response> change(String method, String path, Operation operation, BiConsumer<Caller, Request> work) {
         return Call.http(method, root + path, operation, (caller, request) -> {
             work.accept(caller, request);
-            return completedFuture(this == V1 ? Reply.text("ok") : Reply.result("ok"));
+            return completedFuture(this == V1 ? Responses.text("ok") : Responses.result("ok"));
         });
     }
 }

@@ -9,8 +9,9 @@ import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
+import dev.roster.server.protocol.nacos.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceKey;
@@ -53,8 +54,8 @@ public final class InstanceEndpoints implements Calls {
     }
 
     @Override
-    public List<Call<Reply>> endpoints() {
-        List<Call<Reply>> calls = new ArrayList<>();
+    public List<Call<Response>> endpoints() {
+        List<Call<Response>> calls = new ArrayList<>();
         for (Generation api : Generation.FULL) {
             calls.add(api.change("POST", "/instance", REGISTER,
                     (caller, request) -> register(caller, request, request.fields())));
@@ -106,7 +107,7 @@ public final class InstanceEndpoints implements Calls {
     }
 
     /** A beat that describes its instance registers it if it is unknown. After any other, the client registers it. */
-    private CompletableFuture<Reply> beat(Caller caller, Request request) {
+    private CompletableFuture<Response> beat(Caller caller, Request request) {
         boolean describes = request.fields().has("beat");
         Fields described = describes ? request.fields().object("beat") : request.fields();
         InstanceKey key = key(request, described);
@@ -116,19 +117,20 @@ public final class InstanceEndpoints implements Calls {
         }
         NacosInstance instance = catalog.findInstance(caller, key).map(NacosInstance::shown)
                 .orElseGet(() -> NacosInstance.read(GroupedName.read(request.fields()), described));
-        return completedFuture(Reply.json(Json.object().put("clientBeatInterval", instance.beatInterval().toMillis())
-                .put("code", known || describes ? BEAT_TAKEN : BEAT_UNKNOWN).put("lightBeatEnabled", true)));
+        return completedFuture(
+                Responses.json(Json.object().put("clientBeatInterval", instance.beatInterval().toMillis())
+                        .put("code", known || describes ? BEAT_TAKEN : BEAT_UNKNOWN).put("lightBeatEnabled", true)));
     }
 
-    private CompletableFuture<Reply> registerOrBeat(Caller caller, Request request) {
+    private CompletableFuture<Response> registerOrBeat(Caller caller, Request request) {
         if (!request.fields().flag("heartBeat", false)) {
             register(caller, request, request.fields());
         } else if (!renew(caller, key(request, request.fields()))) {
             // Nacos reports this with status 200.
-            return completedFuture(Reply.json(Json.object().put("code", INSTANCE_NOT_FOUND)
+            return completedFuture(Responses.json(Json.object().put("code", INSTANCE_NOT_FOUND)
                     .put("message", "instance not found").putNull("data")));
         }
-        return completedFuture(Reply.result("ok"));
+        return completedFuture(Responses.result("ok"));
     }
 
     private boolean renew(Caller caller, InstanceKey key) {

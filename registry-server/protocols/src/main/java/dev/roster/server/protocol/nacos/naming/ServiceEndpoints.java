@@ -8,9 +8,9 @@ import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
-import dev.roster.server.protocol.nacos.Reply;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.protocol.nacos.Tenants;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
 import dev.roster.server.registry.index.IndexedService;
@@ -46,8 +46,8 @@ public final class ServiceEndpoints implements Calls {
     }
 
     @Override
-    public List<Call<Reply>> endpoints() {
-        List<Call<Reply>> calls = new ArrayList<>();
+    public List<Call<Response>> endpoints() {
+        List<Call<Response>> calls = new ArrayList<>();
         for (Generation api : Generation.FULL) {
             calls.add(api.change("POST", "/service", DEFINE, this::create));
             calls.add(api.change("PUT", "/service", DEFINE, this::update));
