@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.server.ServerTest;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.ProtocolAudit;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** Configuration by HTTP. The real clients are in the system tests. */
@@ -161,7 +163,9 @@ class ConfigEndpointsTest extends ServerTest {
     }
 
     @Test
-    void aPublicationIsInTheAuditLog() {
+    void aPublicationIsInTheAuditLog(@Autowired ProtocolAudit audit) {
+        // Begins a new period: after 60 publications of other tests, further ones are only counted.
+        audit.sumUp();
         publish("a: 1", "");
 
         await().atMost(PATIENCE).untilAsserted(
