@@ -10,9 +10,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +67,7 @@ class OneCallerIT {
 
     @AfterEach
     void nobodyElseHasNoticed(TestInfo situation) {
-        Awaitility.await().until(() -> other.count() >= LOOKUPS);
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> other.count() >= LOOKUPS);
         System.out.println(situation.getDisplayName() + ": " + other.figures());
         assertThat(server.isRunning()).as(server.logTail()).isTrue();
         assertThat(other.failures()).isEmpty();
@@ -79,13 +81,23 @@ class OneCallerIT {
         return HttpRequest.newBuilder(server.address().resolve(path)).header("Authorization", "Bearer " + token);
     }
 
-    /** Sends the same several times at once; returns the statuses. */
+    /**
+     * Sends the same several times at once; returns the statuses. One caller's requests compute one after the other, and
+     * those that wait longer than {@code roster.work.max-wait} are rejected. How many do depends on the machine, so these
+     * are sent again, as a client would.
+     */
     private static List<Integer> atOnce(int times, HttpRequest.Builder request) {
         List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
         for (int i = 0; i < times; i++) {
             answers.add(http.sendAsync(request.build(), BodyHandlers.ofString()));
         }
-        return answers.stream().map(answer -> answer.join().statusCode()).toList();
+        List<Integer> statuses = answers.stream().map(CompletableFuture::join)
+                .filter(answer -> answer.statusCode() != 503 || !answer.body().contains("behind others that take long"))
+                .map(HttpResponse::statusCode).toList();
+        assertThat(statuses).as("the first request waits for none").isNotEmpty();
+        return statuses.size() == times
+                ? statuses
+                : Stream.concat(statuses.stream(), atOnce(times - statuses.size(), request).stream()).toList();
     }
 
     private static HttpRequest.Builder check(String format, String content) {
