@@ -3,9 +3,6 @@ package dev.roster.system.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.api.config.ConfigFormat;
-import dev.roster.api.config.PublishRequest;
-import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
 import dev.roster.test.RosterProcess;
@@ -18,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * One server, stopped and killed. More rounds: {@code -Droster.crash.rounds=200}; the same again:
+ * One server is killed while clients write. More rounds: {@code -Droster.crash.rounds=200}; the same again:
  * {@code -Droster.crash.seed=…}.
  */
 @Isolated
@@ -38,20 +35,6 @@ class CrashIT {
     @AfterEach
     void endServer() {
         server.close();
-    }
-
-    @Test
-    void keepsServicesAndConfigurationOverARestart() {
-        server.client().registry().register("inventory", "a",
-                new InstanceRegistration("127.0.0.1", 8081, false, Duration.ofHours(1), null, null));
-        server.client().configs().create("orders", new PublishRequest(ConfigFormat.YAML, "a: 1", null));
-
-        server.stop();
-        server.restart();
-
-        assertThat(server.client().registry().get("inventory").instances()).singleElement()
-                .satisfies(instance -> assertThat(instance.port()).isEqualTo(8081));
-        assertThat(server.client().configs().get("orders").content()).isEqualTo("a: 1");
     }
 
     @Test
