@@ -231,10 +231,6 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <!-- TokenRenewalIT waits for a minute: it begins early, and the others run meanwhile. -->
-                    <runOrder>alphabetical</runOrder>
-                </configuration>
             </plugin>
         </plugins>
     </build>

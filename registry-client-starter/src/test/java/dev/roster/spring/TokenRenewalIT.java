@@ -40,7 +40,7 @@ import org.springframework.context.annotation.Configuration;
  * shortest life there is; {@code -Droster.renewal.ttl=PT5M -Droster.renewal.run=PT30M} makes a long run.
  */
 @ExtendWith(OutputCaptureExtension.class)
-@Tag("e2e")
+@Tag("long")
 class TokenRenewalIT {
 
     private static final Duration TTL = Duration.parse(System.getProperty("roster.renewal.ttl", "PT1M"));

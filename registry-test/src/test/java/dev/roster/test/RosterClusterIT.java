@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members, of which the leader dies: the client goes on. */
-@Tag("e2e")
+@Tag("long")
 class RosterClusterIT {
 
     @Test

@@ -152,6 +152,7 @@ class AllClientsIT {
 
     @Test
     @Order(4)
+    @Tag("long")
     void applicationsSurviveARestartOfAllMembers() throws InterruptedException {
         List<RosterProcess> all = members.cluster().members();
         all.forEach(RosterProcess::kill);

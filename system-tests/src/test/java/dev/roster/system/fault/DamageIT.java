@@ -24,14 +24,21 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated
 @Tag("faults")
+@Tag("matrix")
 class DamageIT {
 
     private static final int ROUNDS = Integer.getInteger("roster.fault.damages", 1);
     private static final long SEED = Long.getLong("roster.fault.seed", System.nanoTime());
     private static final int CLIENTS = 3;
 
-    /** More than the 64 MiB of log after which a member takes a snapshot. */
-    private static final int BALLAST = 1_200;
+    /** Snapshots take most of the time, so only the long tier and runs of several rounds have them. */
+    private static final boolean SNAPSHOTS = Boolean.getBoolean("roster.matrix.wide") || ROUNDS > 1;
+    private static final List<String> KINDS = SNAPSHOTS
+            ? List.of(".*\\.snapshot", ".*\\.log", "mark|votes")
+            : List.of(".*\\.log", "mark|votes");
+
+    /** 1,200 writes are more than the 64 MiB of log after which a member takes a snapshot. */
+    private static final int BALLAST = SNAPSHOTS ? 1_200 : 40;
     private static final int BALLAST_WRITERS = 8;
     private static final int BALLAST_CHARACTERS = 60_000;
     private static final int BALLAST_KEYS = 40;
@@ -47,11 +54,13 @@ class DamageIT {
         Random random = new Random(SEED);
         try (StoreGroup group = StoreGroup.start(directory, 3)) {
             List<Operation> operations = new ArrayList<>(ballast(group));
-            awaitSnapshots(group);
+            if (SNAPSHOTS) {
+                awaitSnapshots(group);
+            }
             Load load = new Load(group.members(), CLIENTS, random);
             int refused = 0;
             for (int round = 0; round < ROUNDS; round++) {
-                for (String kind : List.of(".*\\.snapshot", ".*\\.log", "mark|votes")) {
+                for (String kind : KINDS) {
                     StoreMember victim = group.members().get(random.nextInt(3));
                     refused += damage(victim, kind, random) ? 1 : 0;
                     operations.addAll(readAll(victim));
@@ -62,7 +71,7 @@ class DamageIT {
 
             Verdict verdict = new Verdict(operations, HistoryJudge.violations(operations, group.events()), load.hung(),
                     group.fatalities());
-            verdict.print("three members, %d files damaged, %d refused".formatted(3 * ROUNDS, refused));
+            verdict.print("three members, %d files damaged, %d refused".formatted(KINDS.size() * ROUNDS, refused));
             verdict.assertSpotless();
         }
     }

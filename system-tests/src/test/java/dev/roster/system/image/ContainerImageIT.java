@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The image as an operator runs it: without root, on a read-only file system, without any capability. Needs a Docker engine
  * but no registry: if the image of the JDK is not there, a base is made from this machine.
  */
-@Tag("e2e")
+@Tag("long")
 class ContainerImageIT {
 
     private static final String IMAGE = "roster:image-test";
@@ -87,7 +87,6 @@ class ContainerImageIT {
     }
 
     @Test
-    @Tag("long")
     void keepsWhatItAcknowledgedOverAKill() throws IOException, InterruptedException {
         awaitReady();
         var item = "/api/v1/namespaces/default/configs/greeting";

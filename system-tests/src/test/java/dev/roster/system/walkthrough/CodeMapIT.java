@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The code map follows two requests through the classes of server and application. Here both are sent, and what is executed is
  * compared with what the page names. The whole lists are in {@code target/code-map}.
  */
-@Tag("e2e")
+@Tag("long")
 class CodeMapIT {
     private static final Path PAGE = Path.of("..", "docs", "internals", "code-map.md");
     private static final Pattern NAMED = Pattern.compile("\\[(`\\w+`)](?:\\[([^]]+)])?");

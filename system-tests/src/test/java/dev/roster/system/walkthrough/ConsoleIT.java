@@ -33,7 +33,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signs in, publishes and looks at the difference in the history, with and without script. */
 @Tag("e2e")
+@Tag("matrix")
 class ConsoleIT {
+
+    /** The pages that axe examines, which takes seconds for each. */
+    private static final List<String> PAGES = Boolean.getBoolean("roster.matrix.wide")
+            ? List.of("", "/ns/default/services", "/ns/default/services/inventory", "/ns/default/configs",
+                    "/ns/default/configs/accessible", "/ns/default/configs/accessible/history",
+                    "/ns/default/editor?item=accessible", "/ns/default/emergencies", "/users", "/users/admin",
+                    "/tokens", "/groups", "/groups/payments", "/ns/default/access", "/ns/default/access/group:payments",
+                    "/ns/default/access/who?role=READER", "/ns/default/applications", "/ns/default/applications/orders")
+            : List.of("", "/ns/default/services/inventory", "/ns/default/editor?item=accessible");
 
     @RegisterExtension
     static final RosterServerExtension roster = new RosterServerExtension();
@@ -181,13 +191,7 @@ class ConsoleIT {
             roster.client().grants().putApplication("default", "orders", new ApplicationRequest(List.of("production")));
             roster.client().grants().putGrants("default", "group:payments",
                     new GrantsRequest(List.of(new Grant(Role.EDITOR), new Grant(Role.READER, Kind.ITEMS, "a*")), null));
-            for (String path : new String[]{"", "/ns/default/services", "/ns/default/services/inventory",
-                    "/ns/default/configs", "/ns/default/configs/accessible", "/ns/default/configs/accessible/history",
-                    "/ns/default/editor?item=accessible", "/ns/default/emergencies", "/users", "/users/admin",
-                    "/tokens", "/groups",
-                    "/groups/payments", "/ns/default/access", "/ns/default/access/group:payments",
-                    "/ns/default/access/who?role=READER", "/ns/default/applications",
-                    "/ns/default/applications/orders"}) {
+            for (String path : PAGES) {
                 console.open("/console" + path);
                 assertAccessible(console, path.isEmpty() ? "overview" : path.substring(1).replaceAll("[/?=:]", "-"));
             }
