@@ -9,6 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param application its name, to 128 characters, null if not said
  * @param healthy whether the application is well, null if it cannot tell, which counts as well
  * @param items 1 to 100, each once
+ * @param service the service that it is registered as in this namespace, null if none
+ * @param instance its id in that service, null if it is not registered
  */
 public record DeliveryReportRequest(@Nullable String application, @Nullable Boolean healthy,
-        @Nullable List<ItemDeliveryRequest> items) {}
+        @Nullable List<ItemDeliveryRequest> items, @Nullable String service, @Nullable String instance) {
+
+    /** Creates a report that names no registered instance. */
+    public DeliveryReportRequest(@Nullable String application, @Nullable Boolean healthy,
+            @Nullable List<ItemDeliveryRequest> items) {
+        this(application, healthy, items, null, null);
+    }
+}

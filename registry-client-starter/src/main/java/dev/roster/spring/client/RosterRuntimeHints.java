@@ -73,6 +73,7 @@ import dev.roster.api.config.LabelCount;
 import dev.roster.api.config.MasterKeyRotation;
 import dev.roster.api.config.PendingClient;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.PublishRulesRequest;
@@ -209,7 +210,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             EffectiveProperty.class, EmergencyPublication.class,
             GrayActionRequest.class, GrayEvent.class, GrayRelease.class, GrayReleaseRequest.class, GrayStep.class,
             ItemClient.class, ItemClients.class, AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
-            ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PublishRequest.class,
+            ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
+            PublishRequest.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,
             PublishRules.class, PublishRulesRequest.class, PublishedConfig.class, PublishedDraft.class,
             ReviewRequest.class, RollbackRequest.class,

@@ -1,0 +1,27 @@
+package dev.roster.spring.config;
+
+import dev.roster.api.config.PropertyState;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Brings changed properties into running beans that a rebind does not reach. Called by one refresh at a time. */
+interface LiveProperties {
+
+    /**
+     * What became of a property in one bean. It replaces whatever else is concluded about that bean and property.
+     *
+     * @param property one of the changed names
+     * @param bean name of the bean
+     * @param reason shown to users, so without the value; null if the state says all
+     */
+    record Effect(String property, String bean, PropertyState state, @Nullable String reason) {}
+
+    /**
+     * Applies what the environment has now. An exception rejects the version; the environment is then restored and this
+     * is called again with the same names.
+     *
+     * @param changed names of the properties whose value has changed
+     */
+    List<Effect> apply(Set<String> changed);
+}
