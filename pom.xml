@@ -55,6 +55,7 @@
         <module>system-tests/apollo</module>
         <module>system-tests/s3proxy</module>
         <module>system-tests/boot-lines</module>
+        <module>system-tests/applications</module>
         <module>system-tests/spring-cloud</module>
         <module>system-tests/nacos</module>
         <module>system-tests</module>

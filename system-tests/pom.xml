@@ -85,6 +85,32 @@
         <!-- Only to be built before: the class paths of BootLinesIT. -->
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>applications-3.5</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>applications-4.2</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>boot-3.5</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
