@@ -31,6 +31,21 @@ public final class InstanceMetadata {
     /** Version of Spring Boot, by whose rules the instance reads its configuration. */
     public static final String SPRING_BOOT = "spring-boot.version";
 
+    /** Version of the application, from its build information or its manifest. */
+    public static final String BUILD_VERSION = "build.version";
+
+    /** Abbreviated id of the commit that the application was built from. */
+    public static final String COMMIT = "git.commit";
+
+    /** When the application started, in ISO 8601. */
+    public static final String START_TIME = "start-time";
+
+    /** Active profiles, separated by commas. */
+    public static final String PROFILES = "profiles";
+
+    /** Version of Java. */
+    public static final String JAVA = "java.version";
+
     private static final Pattern TAG = Pattern.compile("[^,\\s]{1,63}");
 
     private InstanceMetadata() {}

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param weight share of the traffic, 0 to 10,000; null if the metadata does not say
  * @param tags at most 32, possibly none
  * @param ports further ports by name, at most 16, possibly none
+ * @param version what the instance runs, null if the metadata does not say
  */
-record MetadataFields(@Nullable Double weight, List<String> tags, Map<String, Integer> ports) {
+record MetadataFields(@Nullable Double weight, List<String> tags, Map<String, Integer> ports,
+        @Nullable String version) {
     private static final double GREATEST_WEIGHT = 10_000;
     private static final int MOST_TAGS = 32;
     private static final int MOST_PORTS = 16;
     private static final int LONGEST_TAG = 63;
+    private static final int LONGEST_VERSION = 63;
     private static final Pattern COMMA = Pattern.compile(",");
     private static final Pattern PORT_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
@@ -28,7 +31,13 @@ record MetadataFields(@Nullable Double weight, List<String> tags, Map<String, In
     static MetadataFields of(Map<String, String> metadata) {
         Double weight = InstanceMetadata.weight(metadata);
         return new MetadataFields(weight == null || weight > GREATEST_WEIGHT ? null : weight, tags(metadata),
-                ports(metadata));
+                ports(metadata), version(metadata));
+    }
+
+    private static @Nullable String version(Map<String, String> metadata) {
+        String version = metadata.getOrDefault("version", metadata.get(InstanceMetadata.BUILD_VERSION));
+        return version == null || version.isBlank() || version.length() > LONGEST_VERSION
+                || version.chars().anyMatch(Character::isISOControl) ? null : version;
     }
 
     private static List<String> tags(Map<String, String> metadata) {

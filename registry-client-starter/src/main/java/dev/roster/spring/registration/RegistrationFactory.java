@@ -21,17 +21,21 @@ final class RegistrationFactory {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationFactory.class);
 
     private static final String DEFAULT_BASE_PATH = "/actuator";
+    /** The server takes 64 entries; a management port and a warning may be added later. */
+    private static final int MAX_ENTRIES_WITH_FACTS = 62;
 
     private final RosterDiscoveryProperties properties;
     private final Environment environment;
     private final InetUtils network;
+    private final Map<String, String> facts;
     private final List<RosterRegistrationCustomizer> customizers;
 
     RegistrationFactory(RosterDiscoveryProperties properties, Environment environment, InetUtils network,
-            List<RosterRegistrationCustomizer> customizers) {
+            Map<String, String> facts, List<RosterRegistrationCustomizer> customizers) {
         this.properties = properties;
         this.environment = environment;
         this.network = network;
+        this.facts = facts;
         this.customizers = customizers;
     }
 
@@ -68,7 +72,7 @@ final class RegistrationFactory {
     }
 
     private Map<String, String> metadata() {
-        Map<String, String> metadata = new LinkedHashMap<>();
+        Map<String, String> metadata = new LinkedHashMap<>(facts);
         metadata.put(InstanceMetadata.SPRING_BOOT, SpringBootVersion.getVersion());
         Integer weight = properties.weight();
         if (weight != null) {
@@ -85,6 +89,12 @@ final class RegistrationFactory {
         management(metadata);
         metadata.putAll(properties.metadata());
         customizers.forEach(customizer -> customizer.customize(metadata));
+        // Facts give way to the application's own entries.
+        facts.forEach((name, value) -> {
+            if (metadata.size() > MAX_ENTRIES_WITH_FACTS) {
+                metadata.remove(name, value);
+            }
+        });
         return metadata;
     }
 

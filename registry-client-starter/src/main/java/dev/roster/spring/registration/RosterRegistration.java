@@ -64,7 +64,8 @@ public final class RosterRegistration implements Registration {
     InstanceRegistration toRequest() {
         Map<String, String> all = told();
         MetadataFields fields = MetadataFields.of(all);
-        return new InstanceRegistration(host, port, secure, fields.ports(), null, ttl, null, zone, null, null,
+        return new InstanceRegistration(host, port, secure, fields.ports(), null, ttl, null, zone, null,
+                fields.version(),
                 fields.tags(), fields.weight(), all, null);
     }
 
@@ -125,7 +126,7 @@ public final class RosterRegistration implements Registration {
         return service + "/" + getInstanceId() + " at " + getUri();
     }
 
-    private static String defaultId(String host, int port) {
+    static String defaultId(String host, int port) {
         String id = (host + ":" + port).replaceAll("[^A-Za-z0-9.:_-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
         return id.length() <= MAX_ID_CHARACTERS ? id : id.substring(id.length() - MAX_ID_CHARACTERS);
     }

@@ -62,7 +62,7 @@ public final class RosterRegistrationAutoConfiguration {
         RosterRegistration rosterRegistration(RosterDiscoveryProperties properties, ApplicationContext context,
                 RosterClient client, InetUtils network, ObjectProvider<RosterRegistrationCustomizer> customizers) {
             List<URI> servers = client.addresses().stream().map(AddressStatus::address).toList();
-            return new RegistrationFactory(properties, context.getEnvironment(), network,
+            return new RegistrationFactory(properties, context.getEnvironment(), network, BuildFacts.of(context),
                     customizers.orderedStream().toList())
                     .create(servers, context instanceof ConfigurableWebServerApplicationContext);
         }

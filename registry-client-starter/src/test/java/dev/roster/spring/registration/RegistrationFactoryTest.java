@@ -31,18 +31,37 @@ class RegistrationFactoryTest {
 
     private String roster = "http://roster.example.org:7400";
     private boolean webServer = true;
+    private Map<String, String> facts = Map.of();
 
     private RosterRegistration create(RosterRegistrationCustomizer... customizers) {
         try (InetUtils network = new FoundNetwork()) {
             return new RegistrationFactory(
                     Binder.get(environment).bindOrCreate("roster.discovery", RosterDiscoveryProperties.class),
-                    environment, network, List.of(customizers)).create(List.of(URI.create(roster)), webServer);
+                    environment, network, facts, List.of(customizers)).create(List.of(URI.create(roster)), webServer);
         }
     }
 
     private RegistrationFactoryTest with(String name, String value) {
         environment.setProperty("roster.discovery." + name, value);
         return this;
+    }
+
+    @Test
+    void takesTheVersionFromTheBuildUnlessTheApplicationNamesOne() {
+        facts = Map.of("build.version", "1.4.2");
+        assertThat(create().toRequest().version()).isEqualTo("1.4.2");
+        assertThat(with("metadata.version", "canary").create().toRequest().version()).isEqualTo("canary");
+        assertThat(with("metadata.version", "v".repeat(64)).create().toRequest().version()).isNull();
+    }
+
+    @Test
+    void leavesFactsOutWhereTheyWouldMakeTheMetadataTooLarge() {
+        facts = Map.of("build.version", "1.4.2", "git.commit", "4f2a9c1");
+        for (int i = 0; i < 63; i++) {
+            with("metadata.key" + i, "value");
+        }
+
+        assertThat(create().toRequest().metadata()).hasSize(64).doesNotContainKeys("build.version", "git.commit");
     }
 
     @Test
