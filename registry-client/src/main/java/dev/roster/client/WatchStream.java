@@ -183,10 +183,15 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     // The edge of the thread: an answer that nobody foresaw must not end the following for good.
     private void followOnce() throws InterruptedException {
         try {
+            String name = subscriber;
+            if (!name.equals(streamSubscriber)) {
+                // A gray release may select the new name, and resuming would not deliver its version.
+                followed.forgetRevision();
+                streamSubscriber = name;
+            }
             Optional<Followed.Wanted> wanted = followed.wanted();
             if (wanted.isPresent()) {
                 streamVersion = wanted.get().version();
-                streamSubscriber = subscriber;
                 follow(wanted.get().request());
             }
         } catch (RuntimeException e) {

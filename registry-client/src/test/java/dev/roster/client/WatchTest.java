@@ -108,6 +108,17 @@ class WatchTest {
     }
 
     @Test
+    void asksForASnapshotUnderANewNameWhichAGrayReleaseMaySelect() {
+        client.watch().service("orders", this::see);
+        one.stream().send("snapshot", 5, snapshot(5, service("orders", 5, "a"), null));
+        await().atMost(SOON).until(() -> client.watch().status().revision() == 5);
+
+        client.suggestSubscriber("127.0.0.1:8082");
+
+        assertThat(one.stream().request()).contains("\"subscriber\":\"127.0.0.1:8082\"").doesNotContain("since");
+    }
+
+    @Test
     void sharesOneTargetAmongAllWhoFollowIt() {
         Watched<ServiceInstances> first = client.watch().service("orders", this::see);
         one.stream().send("snapshot", 5, snapshot(5, service("orders", 5, "a"), null));

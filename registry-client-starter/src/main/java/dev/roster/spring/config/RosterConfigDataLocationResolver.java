@@ -7,6 +7,7 @@ import dev.roster.spring.client.RosterClientCustomizer;
 import dev.roster.spring.client.RosterClientFactory;
 import dev.roster.spring.client.RosterClientProperties;
 import dev.roster.spring.config.RosterConfigDataResource.Demand;
+import dev.roster.spring.registration.SubscriberName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -101,6 +102,7 @@ final class RosterConfigDataLocationResolver implements ConfigDataLocationResolv
         bootstrap.register(RosterConfigSource.class, InstanceSupplier.from(() -> {
             RosterClient client = RosterClientFactory.createEarly(clientProperties, application, identity, binder,
                     bootstrap.getOrElse(RosterClientCustomizer.class, null));
+            SubscriberName.predict(binder, application).ifPresent(client::suggestSubscriber);
             return new RosterConfigSource(client, own == null ? application : own, identity, configProperties);
         }));
         bootstrap.addCloseListener(RosterConfigDataLocationResolver::promote);

@@ -49,7 +49,7 @@ record InstanceHost(String name, String origin, boolean askedFor) {
                     PREFIX + "network-interface", true);
         }
         String bound = environment.getProperty(SERVER_ADDRESS, "").strip();
-        return ANY.matcher(bound).matches()
+        return isWildcard(bound)
                 ? new InstanceHost(nameOf(network.findFirstNonLoopbackHostInfo(), properties),
                         "the network of this machine", false)
                 : new InstanceHost(bound, SERVER_ADDRESS, false);
@@ -68,7 +68,7 @@ record InstanceHost(String name, String origin, boolean askedFor) {
             throw refusal(
                     "no URI takes it as a host, which has only letters, digits, hyphens and dots, or is an IP address");
         }
-        if (ANY.matcher(name).matches()) {
+        if (isWildcard(name)) {
             throw refusal("it stands for all addresses, and nobody can call it");
         }
         if (!askedFor && isLoopback(name) && !servers.stream().map(URI::getHost).allMatch(InstanceHost::isLoopback)) {
@@ -88,6 +88,10 @@ record InstanceHost(String name, String origin, boolean askedFor) {
     private RosterSetupException refusal(String reason) {
         return new RosterSetupException(
                 "The host '" + name + "' from " + origin + " cannot be registered: " + reason + ".", CURE);
+    }
+
+    static boolean isWildcard(String host) {
+        return ANY.matcher(host).matches();
     }
 
     private static boolean isLoopback(String host) {

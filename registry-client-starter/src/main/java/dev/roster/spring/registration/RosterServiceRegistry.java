@@ -71,9 +71,8 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
      * service before it: of two streams with one name and user, a drain would wait for one only.
      */
     void subscribeAs(RosterRegistration own) {
-        String id = own.getInstanceId();
-        boolean unique = id.contains(own.getServiceId()) || id.endsWith(own.getHost() + ":" + own.getPort());
-        client.suggestSubscriber(unique ? id : own.getServiceId() + ":" + id);
+        client.suggestSubscriber(
+                SubscriberName.of(own.getServiceId(), own.getInstanceId(), own.getHost(), own.getPort()));
     }
 
     /** Says whether the application behind a registration is well. Does nothing if it is not registered here. */

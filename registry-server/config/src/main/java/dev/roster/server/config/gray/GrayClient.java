@@ -4,6 +4,7 @@ import dev.roster.server.argument.AddressRange;
 import dev.roster.server.argument.InvalidArgumentException;
 import java.net.InetAddress;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param instance the instance id, 1 to 128 letters, digits, dots, colons, hyphens and underscores; null if not given
  * @param address IP address, null if not known
  * @param labels at most {@value #MAX_LABELS}
+ * @param subscriber the name of its stream, null if it has none. A starter names its stream after its id in the
+ *     registry, with the service and a colon before an id that may not be unique
  */
-public record GrayClient(@Nullable String instance, @Nullable String address, Map<String, String> labels) {
+public record GrayClient(@Nullable String instance, @Nullable String address, Map<String, String> labels,
+        @Nullable String subscriber) {
 
     /** Maximum labels of a client or a step. */
     public static final int MAX_LABELS = 20;
@@ -38,6 +42,29 @@ public record GrayClient(@Nullable String instance, @Nullable String address, Ma
         }
         checkLabels(labels);
         labels = Map.copyOf(labels);
+    }
+
+    /** Creates a client without a named stream. */
+    public GrayClient(@Nullable String instance, @Nullable String address, Map<String, String> labels) {
+        this(instance, address, labels, null);
+    }
+
+    /** Returns this client with the name of its stream. One that gives no instance id stays unnamed. */
+    public GrayClient withSubscriber(@Nullable String name) {
+        return instance == null ? this : new GrayClient(instance, address, labels, name);
+    }
+
+    /** Returns whether one of the ids is its instance id, or its id in the registry. */
+    boolean isAmong(Set<String> ids) {
+        if (instance != null && ids.contains(instance)) {
+            return true;
+        }
+        if (subscriber == null) {
+            return false;
+        }
+        String service = labels.get("application") + ":";
+        return ids.contains(subscriber)
+                || (subscriber.startsWith(service) && ids.contains(subscriber.substring(service.length())));
     }
 
     /** Returns a client whose address is also its instance id. Invalid attributes are dropped. */

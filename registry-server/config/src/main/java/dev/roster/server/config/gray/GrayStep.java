@@ -76,10 +76,10 @@ public record GrayStep(Set<String> instances, List<String> addresses, Map<String
      * @param salt makes each gray release select a different set of instances for a percentage
      */
     boolean adds(GrayClient client, String salt) {
-        String instance = client.instance();
-        if (instance != null && instances.contains(instance)) {
+        if (client.isAmong(instances)) {
             return true;
         }
+        String instance = client.instance();
         return share() > 0
                 && (addresses.isEmpty() || client.isIn(addresses.stream().map(GrayStep::range).toList()))
                 && client.labels().entrySet().containsAll(labels.entrySet())

@@ -47,7 +47,8 @@ final class WatchRequestReader {
                 read("configs", sent.configs(),
                         (path, target) -> named(path, target,
                                 (namespace, name) -> new ItemKey(namespace, new ItemName(name)))),
-                client(sent.client(), address), read("keys", sent.keys(), WatchRequestReader::keys));
+                client(sent.client(), address).withSubscriber(sent.subscriber()),
+                read("keys", sent.keys(), WatchRequestReader::keys));
     }
 
     private static KeySelection keys(String path, KeyTarget target) {
