@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -22,6 +24,10 @@ final class BindingProblems {
 
     /** Returns the properties at fault; none if the failure is not one of binding. */
     static List<Problem> of(Throwable failure) {
+        RosterConfigRejectedException rejected = find(failure, RosterConfigRejectedException.class);
+        if (rejected != null) {
+            return rejected.problems();
+        }
         BindException binding = find(failure, BindException.class);
         if (binding == null) {
             return List.of();
@@ -32,13 +38,21 @@ final class BindingProblems {
             return validation.getValidationErrors().getAllErrors().stream().map(error -> problem(prefix, error))
                     .toList();
         }
+        UnboundConfigurationPropertiesException unbound = find(binding, UnboundConfigurationPropertiesException.class);
+        if (unbound != null) {
+            return unbound.getUnboundProperties().stream()
+                    .map(left -> new Problem(left.getName().toString(), text(left.getOrigin()), "no such property"))
+                    .toList();
+        }
         ConfigurationProperty property = binding.getProperty();
         String name = property == null ? binding.getName().toString() : property.getName().toString();
         return List.of(new Problem(name, property == null ? null : text(property.getOrigin()), reason(binding)));
     }
 
     private static Problem problem(ConfigurationPropertyName prefix, ObjectError error) {
-        String name = error instanceof FieldError field ? prefix + "." + field.getField() : prefix.toString();
+        String name = error instanceof FieldError field
+                ? prefix + "." + DataObjectPropertyName.toDashedForm(field.getField())
+                : prefix.toString();
         return new Problem(name, text(Origin.from(error instanceof OriginProvider ? error : null)),
                 masked(Objects.requireNonNullElse(error.getDefaultMessage(), "not valid"),
                         error instanceof FieldError field ? field.getRejectedValue() : null));
@@ -72,7 +86,7 @@ final class BindingProblems {
         return origin == null ? null : origin.toString();
     }
 
-    private static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
+    static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (type.isInstance(cause)) {
                 return type.cast(cause);

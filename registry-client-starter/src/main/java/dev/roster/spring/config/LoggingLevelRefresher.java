@@ -2,10 +2,9 @@ package dev.roster.spring.config;
 
 import dev.roster.spring.config.RosterContextRefresher.EffectiveChangeEvent;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerGroup;
 import org.springframework.boot.logging.LoggerGroups;
@@ -18,7 +17,6 @@ import org.springframework.core.env.Environment;
  * that of the parent, and a group changes all its members.
  */
 final class LoggingLevelRefresher implements ApplicationListener<EffectiveChangeEvent> {
-    private static final Logger LOG = LoggerFactory.getLogger(LoggingLevelRefresher.class);
     private static final String PREFIX = "logging.level.";
     private static final String ROOT = "root";
 
@@ -39,11 +37,8 @@ final class LoggingLevelRefresher implements ApplicationListener<EffectiveChange
 
     private void refresh(String key) {
         String name = key.substring(PREFIX.length());
-        String text = environment.getProperty(key);
-        LogLevel level = text == null ? defaultLevel(name) : parse(key, text);
-        if (text != null && level == null) {
-            return;
-        }
+        LogLevel level = Binder.get(environment).bind(PropertyNames.of(key), Bindable.of(LogLevel.class))
+                .orElse(defaultLevel(name));
         LoggerGroup group = groups == null ? null : groups.get(name);
         List<String> loggers = group != null && group.hasMembers() ? group.getMembers() : List.of(name);
         loggers.forEach(logger -> system.setLogLevel(logger.equalsIgnoreCase(ROOT) ? null : logger, level));
@@ -52,15 +47,5 @@ final class LoggingLevelRefresher implements ApplicationListener<EffectiveChange
     // Every logger but the root has a parent to take its level from.
     private static @Nullable LogLevel defaultLevel(String name) {
         return name.equalsIgnoreCase(ROOT) ? LogLevel.INFO : null;
-    }
-
-    private static @Nullable LogLevel parse(String key, String text) {
-        String level = text.strip().toUpperCase(Locale.ROOT);
-        try {
-            return level.equals("FALSE") ? LogLevel.OFF : LogLevel.valueOf(level);
-        } catch (IllegalArgumentException e) {
-            LOG.error("{}: expected one of {}, got '{}'; the level stays", key, List.of(LogLevel.values()), text);
-            return null;
-        }
     }
 }

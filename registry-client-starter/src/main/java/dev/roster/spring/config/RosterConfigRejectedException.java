@@ -2,9 +2,11 @@ package dev.roster.spring.config;
 
 import java.util.List;
 
-/** A refresh failed and was taken back. */
+/** The application does not work with a version: its trial failed, or a refresh failed and was taken back. */
 final class RosterConfigRejectedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private final transient List<RosterConfigEvent.Problem> problems;
 
     RosterConfigRejectedException(List<RosterConfigEvent.Problem> problems, RuntimeException cause) {
         super("the application does not work with it: "
@@ -12,5 +14,11 @@ final class RosterConfigRejectedException extends RuntimeException {
                         ? cause
                         : String.join("; ", problems.stream().map(RosterConfigEvent.Problem::toString).toList())),
                 cause);
+        this.problems = List.copyOf(problems);
+    }
+
+    /** Returns the properties at fault, as far as they are known. */
+    List<RosterConfigEvent.Problem> problems() {
+        return problems;
     }
 }

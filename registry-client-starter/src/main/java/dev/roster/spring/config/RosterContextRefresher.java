@@ -19,15 +19,17 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MutablePropertySources;
 
 /**
- * Spring Cloud's refresh, whole or not at all. The environment is made anew, beans with changed properties are bound anew, and if
- * something did change, beans in {@code @RefreshScope} are made anew. If any of that fails, everything is put back: the application
- * runs on with what it had, and the versions at fault are left out until there are others.
+ * Spring Cloud's refresh, whole or not at all. It reloads the environment, binds what has changed on trial, rebinds
+ * beans with changed properties, recreates beans in {@code @RefreshScope} and calls the {@link LiveProperties}. If any
+ * of that fails, everything is put back: the application keeps what it had, and the versions at fault are left out
+ * until there are others.
  */
 final class RosterContextRefresher extends ConfigDataContextRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(RosterContextRefresher.class);
 
     private final RosterConfigSource source;
     private final ConfigurationPropertiesRebinder rebinder;
+    private final TrialBinding trial;
 
     /** Says which properties have another value, including those that refer to one which was changed; so only these need a look. */
     static final class EffectiveChangeEvent extends EnvironmentChangeEvent {
@@ -43,6 +45,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
         super(context, scope, properties);
         this.source = source;
         this.rebinder = rebinder;
+        this.trial = new TrialBinding(context);
     }
 
     /**
@@ -66,10 +69,13 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
         MutablePropertySources sources = environment.getPropertySources();
         EnvironmentState before = new EnvironmentState(environment);
         Set<String> changed = Set.of();
+        boolean beansTouched = false;
         try {
             updateEnvironment();
             before.removeLeftOver(sources, RosterConfigDataLocationResolver.PREFIX);
             changed = before.changes(environment);
+            trial.check(changed);
+            beansTouched = true;
             apply(changed, scoped);
         } catch (RuntimeException | Error thrown) {
             // An error too, such as that of a missing class, must not leave half of a refresh behind.
@@ -78,9 +84,12 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
             Map<String, Long> versions = source.pending();
             List<Problem> problems = BindingProblems.of(e);
             source.reject(reason(problems, thrown), problems);
-            takeBack(changed, scoped, e);
+            trial.undo(changed);
+            if (beansTouched) {
+                takeBack(changed, scoped, e);
+            }
             tell(new RosterConfigEvent.Rejected(versions, problems, e));
-            throw new RosterConfigRejectedException(problems, e);
+            throw e instanceof RosterConfigRejectedException ? e : new RosterConfigRejectedException(problems, e);
         }
         Map<String, Long> versions = source.pending();
         source.accept();
@@ -97,15 +106,17 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
                 : String.join("; ", problems.stream().map(Problem::toString).toList());
     }
 
-    private void apply(Set<String> changed, boolean scoped) {
+    private List<LiveProperties.Effect> apply(Set<String> changed, boolean scoped) {
         if (changed.isEmpty()) {
-            return;
+            return List.of();
         }
         getContext().publishEvent(new EffectiveChangeEvent(getContext(), changed));
         if (scoped) {
             getScope().refreshAll();
             makeScopedBeans();
         }
+        return getContext().getBeanProvider(LiveProperties.class).orderedStream()
+                .flatMap(live -> live.apply(changed).stream()).toList();
     }
 
     /** Makes them now rather than when they are needed, so that one which cannot be made is not a caller's trouble. */

@@ -34,6 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
 
 /** What a publication changes in a running application, and what a wrong one does not. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -245,6 +246,34 @@ class ConfigRefreshTest {
     }
 
     @Test
+    void rejectsAWrongValueOfARecordBeforeAnyBeanChanges() {
+        roster.publish("orders", "fixed.size: 1\ngreeting.text: one");
+        ConfigurableApplicationContext context = run();
+        int greetings = context.getBean(Greeting.class).bound.get();
+        int made = context.getBean(Application.class).scopedMade.get();
+
+        roster.publish("orders", "fixed.size: many\ngreeting.text: two");
+
+        assertThat(awaitEvent(context, 1)).isInstanceOfSatisfying(RosterConfigEvent.Rejected.class,
+                rejected -> assertThat(rejected.problems()).extracting(RosterConfigEvent.Problem::property)
+                        .containsExactly("fixed.size"));
+        assertThat(context.getBean(Greeting.class).bound).hasValue(greetings);
+        assertThat(context.getBean(Application.class).scopedMade).hasValue(made);
+        assertThat(context.getEnvironment().getProperty("fixed.size")).isEqualTo("1");
+    }
+
+    @Test
+    void callsLivePropertiesAgainWhenOneOfThemFails() {
+        roster.publish("orders", "live: one");
+        ConfigurableApplicationContext context = run();
+
+        roster.publish("orders", "live: forbidden");
+
+        assertThat(awaitEvent(context, 1)).isInstanceOf(RosterConfigEvent.Rejected.class);
+        assertThat(context.getBean(Application.class).live).containsExactly("forbidden", "one");
+    }
+
+    @Test
     void setsAndResetsLoggingLevels() {
         String logger = "dev.roster.spring.levels";
         roster.publish("orders", "logging.level:\n  " + logger + ": debug");
@@ -257,9 +286,10 @@ class ConfigRefreshTest {
         assertThat(LoggerFactory.getLogger(logger + ".b").isWarnEnabled()).isFalse();
 
         roster.publish("orders", "logging.level:\n  mine: warn\n  " + logger + ": loud");
-        awaitEvent(context, 2);
+        assertThat(awaitEvent(context, 2)).as("the next start would fail")
+                .isInstanceOf(RosterConfigEvent.Rejected.class);
         assertThat(LoggerFactory.getLogger(logger).isTraceEnabled()).as("a wrong level changes nothing").isTrue();
-        assertThat(LoggerFactory.getLogger(logger + ".a").isWarnEnabled()).isTrue();
+        assertThat(LoggerFactory.getLogger(logger + ".a").isWarnEnabled()).isFalse();
 
         roster.publish("orders", "a: 1");
         awaitEvent(context, 3);
@@ -273,6 +303,18 @@ class ConfigRefreshTest {
     static class Application {
         final List<RosterConfigEvent> events = new CopyOnWriteArrayList<>();
         final AtomicInteger scopedMade = new AtomicInteger();
+        final List<String> live = new CopyOnWriteArrayList<>();
+
+        @Bean
+        LiveProperties liveProperty(Environment environment) {
+            return changed -> {
+                live.add(environment.getProperty("live", ""));
+                if (environment.getProperty("live", "").equals("forbidden")) {
+                    throw new IllegalStateException("forbidden");
+                }
+                return List.of();
+            };
+        }
 
         @EventListener
         void on(RosterConfigEvent event) {
@@ -337,7 +379,7 @@ class ConfigRefreshTest {
     }
 
     @ConfigurationProperties("fixed")
-    record Fixed(@DefaultValue("default") String text) {}
+    record Fixed(@DefaultValue("default") String text, @DefaultValue("1") int size) {}
 
     static class Scoped {
         private final String text;
