@@ -3352,7 +3352,7 @@ paths:
         - $ref: '#/components/parameters/item'
         - name: contains
           in: query
-          description: What the name of the client or of its application contains; upper and lower case are the same
+          description: What the registry id, or the name of the service, client or application contains; upper and lower case are the same
           schema: {type: string}
         - name: version
           in: query
@@ -3411,6 +3411,11 @@ paths:
                   fetchedVersion: 4
                   appliedVersion: 3
                   errors: [{property: orders.limit, message: 'no number: ten'}]
+                  properties:
+                    - {name: orders.limit, state: rejected, detail: 'no number: ten', version: 4}
+                    - {name: spring.datasource.url, state: needs_restart, detail: dataSource, version: 3}
+              service: orders
+              instance: '10.0.0.7:8080'
       responses:
         '204':
           description: It is kept
@@ -8332,6 +8337,38 @@ components:
       properties:
         property: {type: string, maxLength: 500, description: Absent if it is not about one}
         message: {type: string, minLength: 1, maxLength: 500}
+    PropertyState:
+      type: string
+      description: |
+        What a property's value does in a running application. `rejected`: it is invalid. `needs_restart`: a bean holds the old value.
+        `overridden`: a source with higher precedence sets it. `unknown`: the application cannot tell. `not_used`: nothing has read it.
+        `in_effect`: everything that uses the property has the value.
+      enum: [rejected, needs_restart, overridden, unknown, not_used, in_effect]
+    PropertyReport:
+      type: object
+      required: [name, state, version]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 500}
+        state: {$ref: '#/components/schemas/PropertyState'}
+        detail: {type: string, maxLength: 500, description: 'The bean that holds the old value, the source that overrides it, or another reason. Never the value'}
+        version: {type: integer, format: int64, minimum: 0, description: 'The version that changed it last, 0 if it has not changed since the application started'}
+    ClientState:
+      type: string
+      description: |
+        The most urgent state among an item's properties in one client. `rejected`: it reports errors. `loaded`: it does not report on
+        properties. `in_effect`: it started with the version, or all changes since its start are in effect.
+      enum: [rejected, needs_restart, overridden, unknown, loaded, not_used, in_effect]
+    ClientStates:
+      type: object
+      description: How many clients are in each state. Each client that uses the version without errors counts once.
+      required: [needsRestart, overridden, unknown, loaded, notUsed, inEffect]
+      properties:
+        needsRestart: {type: integer, format: int32}
+        overridden: {type: integer, format: int32}
+        unknown: {type: integer, format: int32}
+        loaded: {type: integer, format: int32}
+        notUsed: {type: integer, format: int32}
+        inEffect: {type: integer, format: int32}
     ItemDeliveryRequest:
       type: object
       additionalProperties: false
@@ -8340,6 +8377,13 @@ components:
         fetchedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it has fetched last}
         appliedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it runs with}
         errors: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/BindingError'}}
+        properties:
+          type: array
+          maxItems: 100
+          items: {$ref: '#/components/schemas/PropertyReport'}
+          description: |
+            The properties that have changed since the application started, and those that are overridden, each once. Of more than 100,
+            send the most urgent. Absent if the application does not report on properties.
     DeliveryReportRequest:
       type: object
       additionalProperties: false
@@ -8347,6 +8391,8 @@ components:
         application: {type: string, minLength: 1, maxLength: 128}
         healthy: {type: boolean, default: true, description: 'Whether the application is well, as far as it knows'}
         items: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/ItemDeliveryRequest'}, description: Needed}
+        service: {type: string, maxLength: 128, description: The service that it is registered as in this namespace. Ignored unless the caller may register it}
+        instance: {type: string, maxLength: 128, description: Its id in the registry}
     AdoptedVersion:
       type: object
       required: [version, clients, fetched, failed, unhealthy]
@@ -8356,6 +8402,8 @@ components:
         fetched: {type: integer, format: int32, description: Of how many it is the version that they have fetched last}
         failed: {type: integer, format: int32, description: How many of these report errors}
         unhealthy: {type: integer, format: int32, description: How many of those that run with it are not well, by their own word or as the registry knows}
+        applied: {type: integer, format: int32, description: 'Those that use it without errors, do not wait for a restart, and override no property that it changed'}
+        states: {$ref: '#/components/schemas/ClientStates', description: Absent in a timeline}
     PendingClient:
       type: object
       required: [client, fetchedVersion, appliedVersion, errors, reportedAt]
@@ -8366,6 +8414,15 @@ components:
         appliedVersion: {type: integer, format: int64}
         errors: {type: array, items: {$ref: '#/components/schemas/BindingError'}}
         reportedAt: {type: string, format: date-time}
+        service: {type: string, description: The service that it is registered as in this namespace}
+        instance: {type: string, description: Its id in the registry}
+        state: {$ref: '#/components/schemas/ClientState'}
+        properties:
+          type: array
+          maxItems: 100
+          items: {$ref: '#/components/schemas/PropertyReport'}
+          description: The most urgent first, possibly cut. Absent if the client does not report on properties
+        propertyCount: {type: integer, format: int32, description: How many properties it has reported}
     ItemClient:
       type: object
       required: [client, fetchedVersion, appliedVersion, errors, reportedAt]
@@ -8382,6 +8439,15 @@ components:
           description: |
             Its profiles, as far as the items that it follows tell: `orders-eu` of `orders` means `eu`. Ordered by name, not as
             they are active. Only in the list of the clients of an item.
+        service: {type: string, description: The service that it is registered as in this namespace}
+        instance: {type: string, description: Its id in the registry}
+        state: {$ref: '#/components/schemas/ClientState'}
+        properties:
+          type: array
+          maxItems: 100
+          items: {$ref: '#/components/schemas/PropertyReport'}
+          description: The most urgent first, possibly cut. Absent if the client does not report on properties
+        propertyCount: {type: integer, format: int32, description: How many properties it has reported}
     ItemClients:
       type: object
       required: [namespace, name, version, clients, named, complete]
@@ -8414,9 +8480,11 @@ components:
         labels: {type: object, additionalProperties: {type: string}}
         status: {$ref: '#/components/schemas/AdoptionStatus'}
         clients: {type: integer, format: int32, description: Applications that follow the item}
-        applied: {type: integer, format: int32, description: 'Those that run with the current version or that of the gray release, without errors'}
+        applied: {type: integer, format: int32, description: 'Those that have applied the current version or that of the gray release'}
         failed: {type: integer, format: int32, description: Those that report errors}
         example: {$ref: '#/components/schemas/ItemClient', description: One that reports errors}
+        states: {$ref: '#/components/schemas/ClientStates'}
+        stateExample: {$ref: '#/components/schemas/ItemClient', description: The most urgent client without errors that reports a property that is not in effect}
     LabelCount:
       type: object
       required: [key, value, items]
@@ -8445,10 +8513,11 @@ components:
         version: {type: integer, format: int64}
         clients: {type: integer, format: int32, description: Applications that follow the item}
         fetched: {type: integer, format: int32, description: Those that have fetched the current version}
-        applied: {type: integer, format: int32, description: 'Those that run with it, without errors'}
+        applied: {type: integer, format: int32, description: 'Those that use it without errors, do not wait for a restart, and override no property that it changed'}
         failed: {type: integer, format: int32, description: Those that have fetched it and report errors}
         versions: {type: array, items: {$ref: '#/components/schemas/AdoptedVersion'}}
         pending: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/PendingClient'}}
+        states: {$ref: '#/components/schemas/ClientStates'}
 
     ConfigClient:
       type: object
@@ -8519,6 +8588,22 @@ components:
         maxUnhealthyPercentage: {type: integer, format: int32}
         adoption: {$ref: '#/components/schemas/AdoptedVersion'}
         timeline: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GrayEvent'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Empty once it has ended}
+    GrayWarning:
+      type: object
+      required: [code, step, message, instances, blocking]
+      properties:
+        code:
+          type: string
+          description: |
+            `unknown-instances`: a step names instances that are neither in a service that the caller may read nor among the reporting
+            clients. `unconfirmed-instances`: the same, but they may report to another member. `no-client-reached`: no client reports
+            that the step gave it the version. `not-tried`: clients wait for a restart, or override a property that the version changed.
+            Later releases may add others.
+        step: {type: integer, format: int32}
+        message: {type: string}
+        instances: {type: array, maxItems: 100, items: {type: string}}
+        blocking: {type: boolean, description: Whether it keeps an automatic release from advancing}
     GrayReleasePage:
       type: object
       required: [revision, items]

@@ -1,5 +1,7 @@
 package dev.roster.api.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What applications make of a version.
  *
@@ -8,5 +10,15 @@ package dev.roster.api.config;
  * @param fetched of how many it is the version that they have fetched last
  * @param failed how many of these report errors
  * @param unhealthy how many of those that run with it are not well, by their own word or as the registry knows
+ * @param applied how many of those that use it report no errors, do not wait for a restart, and override no property
+ *     that it changed; null from an older server
+ * @param states the states of those that use it without errors; null in a timeline and from an older server
  */
-public record AdoptedVersion(long version, int clients, int fetched, int failed, int unhealthy) {}
+public record AdoptedVersion(long version, int clients, int fetched, int failed, int unhealthy,
+        @Nullable Integer applied, @Nullable ClientStates states) {
+
+    /** Creates counts without states. */
+    public AdoptedVersion(long version, int clients, int fetched, int failed, int unhealthy) {
+        this(version, clients, fetched, failed, unhealthy, null, null);
+    }
+}

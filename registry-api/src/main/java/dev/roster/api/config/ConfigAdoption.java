@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far the current version of an item has come, as applications say, whichever member they talk to.
@@ -10,15 +11,22 @@ import java.util.List;
  * @param version its current version
  * @param clients how many applications follow the item
  * @param fetched how many of them have fetched the current version
- * @param applied how many run with it, without errors
+ * @param applied how many use it without errors, do not wait for a restart, and override no property that it changed
  * @param failed how many have fetched it and report errors
  * @param versions what they make of each version that one of them runs with or has fetched, the newest version first
- * @param pending those that do not run with it without errors, at most 100: first those with errors, then by name
+ * @param pending those that have not applied it, at most 100: by state, the most urgent first, then by id
+ * @param states the states of those that use it without errors, null from an older server
  */
 public record ConfigAdoption(String namespace, String name, long version, int clients, int fetched, int applied,
-        int failed, List<AdoptedVersion> versions, List<PendingClient> pending) {
+        int failed, List<AdoptedVersion> versions, List<PendingClient> pending, @Nullable ClientStates states) {
     public ConfigAdoption {
         versions = List.copyOf(versions);
         pending = List.copyOf(pending);
+    }
+
+    /** Creates an adoption without states. */
+    public ConfigAdoption(String namespace, String name, long version, int clients, int fetched, int applied,
+            int failed, List<AdoptedVersion> versions, List<PendingClient> pending) {
+        this(namespace, name, version, clients, fetched, applied, failed, versions, pending, null);
     }
 }

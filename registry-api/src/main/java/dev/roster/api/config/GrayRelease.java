@@ -2,6 +2,7 @@ package dev.roster.api.config;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A version of an item that is live for some, or was.
@@ -23,11 +24,12 @@ import java.util.List;
  * @param maxUnhealthyPercentage how many of a hundred may be not well
  * @param adoption what applications make of the version now
  * @param timeline what happened, the first first
+ * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
         String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
         int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
-        List<GrayEvent> timeline) {
+        List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings) {
 
     /** How a gray release stands; on the wire in lower case. */
     public enum Status {
@@ -37,5 +39,15 @@ public record GrayRelease(String namespace, String name, long version, long base
     public GrayRelease {
         steps = List.copyOf(steps);
         timeline = List.copyOf(timeline);
+        warnings = warnings == null ? null : List.copyOf(warnings);
+    }
+
+    /** Creates a gray release without warnings. */
+    public GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
+            String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
+            int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
+            List<GrayEvent> timeline) {
+        this(namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps,
+                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, null);
     }
 }

@@ -14,11 +14,27 @@ import org.jspecify.annotations.Nullable;
  * @param errors what it could not make use of
  * @param reportedAt since when it says so
  * @param profiles its profiles by name, as far as the items that it follows tell; null outside the list of an item's clients
+ * @param service the service that it is registered as in this namespace, null if not reported
+ * @param instance its id in the registry, null if not reported
+ * @param state the most urgent state of its properties, null from an older server
+ * @param properties the properties that changed since its start or are overridden, the most urgent first; possibly only
+ *     the first of them; null if it does not report on properties
+ * @param propertyCount how many properties it has reported
  */
 public record ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
-        List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles) {
+        List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles, @Nullable String service,
+        @Nullable String instance, @Nullable ClientState state, @Nullable List<PropertyReport> properties,
+        @Nullable Integer propertyCount) {
     public ItemClient {
         errors = List.copyOf(errors);
         profiles = profiles == null ? null : List.copyOf(profiles);
+        properties = properties == null ? null : List.copyOf(properties);
+    }
+
+    /** Creates a client without a registry id and property states. */
+    public ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
+            List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles) {
+        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, profiles, null, null, null, null,
+                null);
     }
 }

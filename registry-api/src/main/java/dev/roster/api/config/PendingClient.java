@@ -13,10 +13,24 @@ import org.jspecify.annotations.Nullable;
  * @param appliedVersion the version that it runs with, 0 for none
  * @param errors what it could not make use of
  * @param reportedAt when it said so
+ * @param service the service that it is registered as in this namespace, null if not reported
+ * @param instance its id in the registry, null if not reported
+ * @param state the most urgent state of its properties, null from an older server
+ * @param properties the properties that changed since its start or are overridden, the most urgent first; possibly only
+ *     the first of them; null if it does not report on properties
+ * @param propertyCount how many properties it has reported
  */
 public record PendingClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
-        List<BindingError> errors, Instant reportedAt) {
+        List<BindingError> errors, Instant reportedAt, @Nullable String service, @Nullable String instance,
+        @Nullable ClientState state, @Nullable List<PropertyReport> properties, @Nullable Integer propertyCount) {
     public PendingClient {
         errors = List.copyOf(errors);
+        properties = properties == null ? null : List.copyOf(properties);
+    }
+
+    /** Creates a client without a registry id and property states. */
+    public PendingClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
+            List<BindingError> errors, Instant reportedAt) {
+        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, null, null, null, null, null);
     }
 }

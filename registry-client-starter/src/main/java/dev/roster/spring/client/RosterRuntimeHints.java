@@ -24,6 +24,7 @@ import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ChangedConfig;
+import dev.roster.api.config.ClientStates;
 import dev.roster.api.config.ConfigAdoption;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigChanges;
@@ -66,6 +67,7 @@ import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
+import dev.roster.api.config.GrayWarning;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.ItemDeliveryRequest;
@@ -209,6 +211,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             DraftRequest.class, EffectiveConfig.class, EffectiveDocument.class, EffectiveItem.class,
             EffectiveProperty.class, EmergencyPublication.class,
             GrayActionRequest.class, GrayEvent.class, GrayRelease.class, GrayReleaseRequest.class, GrayStep.class,
+            ClientStates.class, GrayWarning.class,
             ItemClient.class, ItemClients.class, AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
             PublishRequest.class,

@@ -7,20 +7,25 @@ import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.SharedReports;
 import dev.roster.server.config.gray.GrayDriver;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayWarnings;
+import dev.roster.server.config.gray.RegisteredIds;
 import dev.roster.server.job.Job;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.security.Role;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /** Delivery reports of applications, and the gray releases that depend on them. */
 @Configuration(proxyBeanMethods = false)
-@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class})
+@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class, GrayWarnings.class})
 class DeliveryConfiguration {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -35,6 +40,14 @@ class DeliveryConfiguration {
             ClusterView cluster, MeterRegistry meters) {
         return new SharedReports(store, reports, properties.cluster().member(), random,
                 () -> cluster.state().members().size() <= 1, meters);
+    }
+
+    @Bean
+    RegisteredIds registeredIds(Store store) {
+        return (caller, namespace, ids) -> new RegistryView(store.view())
+                .instances(namespace, one -> ids.contains(one.key().id().value())
+                        && caller.may(Role.READER, one.key().service().place()), Integer.MAX_VALUE)
+                .stream().map(one -> one.key().id().value()).collect(Collectors.toSet());
     }
 
     @Bean

@@ -3,7 +3,6 @@ package dev.roster.server.boot;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.delivery.ClientHealth;
-import dev.roster.server.config.delivery.ClientName;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
@@ -15,10 +14,7 @@ import dev.roster.server.registry.ServiceName;
 import dev.roster.server.store.Store;
 import java.util.Set;
 
-/**
- * Looks up a reporting client's health in the local registry replica, taking the application as the service name and
- * the client as the instance id.
- */
+/** Looks up a reporting client's health in the local registry replica. */
 final class RegisteredHealth implements ClientHealth {
 
     /** A status set by an operator says nothing about the instance's health. */
@@ -31,11 +27,10 @@ final class RegisteredHealth implements ClientHealth {
     }
 
     @Override
-    public boolean isWell(NamespaceName namespace, String application, ClientName client) {
+    public boolean isWell(NamespaceName namespace, String service, String instance) {
         InstanceKey key;
         try {
-            key = new InstanceKey(new ServiceKey(namespace, new ServiceName(application)),
-                    new InstanceId(client.value()));
+            key = new InstanceKey(new ServiceKey(namespace, new ServiceName(service)), new InstanceId(instance));
         } catch (InvalidArgumentException e) {
             // A name that no service or instance can have.
             return true;

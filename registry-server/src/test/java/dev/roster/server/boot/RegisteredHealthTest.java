@@ -3,7 +3,6 @@ package dev.roster.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.delivery.ClientName;
 import dev.roster.server.fixture.LocalStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,12 +19,12 @@ class RegisteredHealthTest {
 
     @Test
     void knowsNothingAgainstWhoIsNotRegistered() {
-        assertThat(health.isWell(NamespaceName.DEFAULT, "orders", new ClientName("orders-1"))).isTrue();
+        assertThat(health.isWell(NamespaceName.DEFAULT, "orders", "orders-1")).isTrue();
     }
 
     @Test
     void knowsNothingOfNamesThatNoServiceCanHave() {
-        assertThat(health.isWell(NamespaceName.DEFAULT, "Orders of today!", new ClientName("orders-1"))).isTrue();
-        assertThat(health.isWell(NamespaceName.DEFAULT, "", new ClientName("orders-1"))).isTrue();
+        assertThat(health.isWell(NamespaceName.DEFAULT, "Orders of today!", "orders-1")).isTrue();
+        assertThat(health.isWell(NamespaceName.DEFAULT, "", "orders-1")).isTrue();
     }
 }

@@ -1,15 +1,24 @@
 package dev.roster.server.api.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.roster.api.Problem;
 import dev.roster.api.config.AdoptionOverview;
 import dev.roster.api.config.AdoptionSummary;
+import dev.roster.api.config.ClientState;
+import dev.roster.api.config.ClientStates;
 import dev.roster.api.config.ConfigAdoption;
+import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
+import dev.roster.api.config.PropertyReport;
+import dev.roster.api.config.PropertyState;
 import dev.roster.server.ServerTest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryApiTest extends ServerTest {
@@ -80,6 +89,50 @@ class DeliveryApiTest extends ServerTest {
         assertField(report("a", "{\"name\":\"a\",\"errors\":[{}]}"), "items[0].errors");
         assertField(report("a", "{\"name\":\"a\"},{\"name\":\"a\"}"), "items");
         assertField(send(json(asAdmin(NAMESPACE + "/config-reports/a"), "PUT", "{}")), "items");
+    }
+
+    @Test
+    void showsPropertyStatesAndTheRegistryId() {
+        send(json(asAdmin(NAMESPACE + "/configs/pool"), "PUT", "{\"format\":\"text\",\"content\":\"x\"}"));
+        report("pool-old", "{\"name\":\"pool\",\"fetchedVersion\":1,\"appliedVersion\":1}");
+        send(json(asAdmin(NAMESPACE + "/config-reports/pool:vm:80"), "PUT", """
+                {"service":"pool","instance":"127.0.0.1:80","items":[{"name":"pool","fetchedVersion":1,
+                 "appliedVersion":1,"properties":[{"name":"level","state":"in_effect","version":1},
+                  {"name":"url","state":"needs_restart","detail":"dataSource","version":1}]}]}"""));
+
+        ConfigAdoption adoption = read(send(asAdmin(NAMESPACE + "/configs/pool/adoption")), ConfigAdoption.class);
+
+        assertThat(adoption.applied()).isEqualTo(1);
+        assertThat(adoption.states()).isEqualTo(new ClientStates(1, 0, 0, 1, 0, 0));
+        assertThat(adoption.pending()).singleElement().satisfies(pending -> {
+            assertThat(pending.client()).isEqualTo("pool:vm:80");
+            assertThat(pending.instance()).isEqualTo("127.0.0.1:80");
+            assertThat(pending.properties()).containsExactly(
+                    new PropertyReport("url", PropertyState.NEEDS_RESTART, "dataSource", 1),
+                    new PropertyReport("level", PropertyState.IN_EFFECT, null, 1));
+        });
+        assertThat(read(send(asAdmin(NAMESPACE + "/configs/pool/clients")), ItemClients.class).named())
+                .extracting(ItemClient::state, ItemClient::propertyCount)
+                .containsExactly(tuple(ClientState.NEEDS_RESTART, 2), tuple(ClientState.LOADED, null));
+    }
+
+    @Test
+    void rejectsInvalidPropertiesAndIds() {
+        String valid = "{\"name\":\"p\",\"state\":\"unknown\",\"version\":0}";
+        assertField(properties("{\"name\":\"p\",\"version\":0}"), "items[0].properties[0]");
+        assertField(properties(valid.replace("\"p\"", "\" \"")), "items[0].properties[0].name");
+        assertField(properties(valid.replace("0", "-1")), "items[0].properties[0].version");
+        assertField(properties(valid + "," + valid), "items[0].properties");
+        assertField(properties(IntStream.range(0, 101).mapToObj(i -> valid.replace("\"p", "\"p" + i))
+                .collect(Collectors.joining(","))), "items[0].properties");
+        for (String field : List.of("service", "instance")) {
+            assertField(send(json(asAdmin(NAMESPACE + "/config-reports/a"), "PUT",
+                    "{\"" + field + "\":\"a/b\",\"items\":[{\"name\":\"a\"}]}")), field);
+        }
+    }
+
+    private HttpResponse<String> properties(String properties) {
+        return report("a", "{\"name\":\"a\",\"properties\":[" + properties + "]}");
     }
 
     private HttpResponse<String> report(String client, String items) {

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param version its current version
  * @param clients how many applications subscribe to the item
  * @param fetched how many of them have fetched the current version
- * @param applied how many have applied it without errors
+ * @param applied how many have {@linkplain ItemReport#isApplied applied} it
  * @param failed how many have fetched it and report errors
  * @param versions counts for each version that an application uses or has fetched, newest first
- * @param pending applications that are outdated or report errors: those with errors first, then by name; at most
+ * @param pending applications that have not applied it: by state, the most urgent first, then by id; at most
  *     {@link DeliveryReports#MAX_PENDING}
  */
 public record Adoption(long revision, ItemKey item, long version, int clients, int fetched, int applied, int failed,
@@ -32,12 +32,19 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
      *
      * @param version the version, 0 for none
      * @param clients how many use it
-     * @param applied how many of them report no errors
+     * @param applied how many of them have {@linkplain ItemReport#isApplied applied} it
      * @param fetched how many have it as their last fetched version
      * @param failed how many of these report errors
      * @param unhealthy how many that use it are unhealthy, by their own report or by {@link ClientHealth}
+     * @param states the states of those that use it without errors
      */
-    public record Count(long version, int clients, int applied, int fetched, int failed, int unhealthy) {
+    public record Count(long version, int clients, int applied, int fetched, int failed, int unhealthy,
+            StateCounts states) {
+
+        /** Creates counts without states. */
+        public Count(long version, int clients, int applied, int fetched, int failed, int unhealthy) {
+            this(version, clients, applied, fetched, failed, unhealthy, StateCounts.NONE);
+        }
 
         /** Returns zero counts for a version. */
         public static Count none(long version) {
@@ -46,7 +53,12 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
 
         Count plus(Count other) {
             return new Count(version, clients + other.clients, applied + other.applied, fetched + other.fetched,
-                    failed + other.failed, unhealthy + other.unhealthy);
+                    failed + other.failed, unhealthy + other.unhealthy, states.plus(other.states));
+        }
+
+        /** Returns these counts with other states. */
+        public Count with(StateCounts others) {
+            return new Count(version, clients, applied, fetched, failed, unhealthy, others);
         }
     }
 
@@ -62,6 +74,20 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
      * @param application its name, null if not reported
      * @param report its report on the item
      * @param reportedAt since when the report has been unchanged
+     * @param service the service that it is registered as, null if not reported
+     * @param instance its id in the registry, null if not reported
      */
-    public record Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {}
+    public record Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt,
+            @Nullable String service, @Nullable String instance) {
+
+        /** Creates a client that names no registered instance. */
+        public Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {
+            this(client, application, report, reportedAt, null, null);
+        }
+
+        /** Returns the name that people know it by: its registry id if it reports one. */
+        public String id() {
+            return instance == null ? client.value() : instance;
+        }
+    }
 }

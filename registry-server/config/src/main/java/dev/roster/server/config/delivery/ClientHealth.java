@@ -7,14 +7,14 @@ import dev.roster.server.argument.NamespaceName;
 public interface ClientHealth {
 
     /** Treats every application as healthy. */
-    ClientHealth UNKNOWN = (namespace, application, client) -> true;
+    ClientHealth UNKNOWN = (namespace, service, instance) -> true;
 
     /**
-     * Returns true unless the application instance is known to be unhealthy.
+     * Returns true unless the instance is known to be unhealthy.
      *
      * @param namespace where it reports
-     * @param application its name, as reported
-     * @param client which of its instances
+     * @param service the service that it reports, or else its application name
+     * @param instance the registry id that it reports, or else its client name
      */
-    boolean isWell(NamespaceName namespace, String application, ClientName client);
+    boolean isWell(NamespaceName namespace, String service, String instance);
 }

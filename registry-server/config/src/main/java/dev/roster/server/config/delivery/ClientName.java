@@ -4,7 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import java.util.regex.Pattern;
 
 /**
- * Identifies a running application, usually by its instance id.
+ * Identifies a running application, in the path of its reports: its instance id, or application:host:port.
  *
  * @param value 1 to 128 letters, digits, dots, colons, hyphens and underscores, beginning and ending with a letter or a
  *     digit
@@ -14,8 +14,13 @@ public record ClientName(String value) implements Comparable<ClientName> {
 
     /** Rejects an invalid name with {@link InvalidArgumentException}, field {@code client}. */
     public ClientName {
+        check("client", value);
+    }
+
+    /** Checks a client's name or its id in the registry, which have the same form. */
+    static void check(String field, String value) {
         if (!FORM.matcher(value).matches()) {
-            throw new InvalidArgumentException("client", value, "1 to 128 letters, digits, dots, colons, hyphens and"
+            throw new InvalidArgumentException(field, value, "1 to 128 letters, digits, dots, colons, hyphens and"
                     + " underscores, beginning and ending with a letter or a digit");
         }
     }

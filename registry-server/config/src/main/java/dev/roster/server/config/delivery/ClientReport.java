@@ -3,6 +3,7 @@ package dev.roster.server.config.delivery;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemName;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param application its name, at most {@value #MAX_NAME} characters, null if not reported
  * @param healthy whether the application considers itself healthy
  * @param items 1 to {@value #MAX_ITEMS}, each once
+ * @param service the service that it is registered as in this namespace, null if not reported
+ * @param instance its id in the registry, null if not reported
  */
 public record ClientReport(NamespaceName namespace, ClientName client, @Nullable String application,
-        boolean healthy, List<ItemReport> items) {
+        boolean healthy, List<ItemReport> items, @Nullable String service, @Nullable String instance) {
 
     public static final int MAX_NAME = 128;
 
@@ -29,6 +32,9 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
     public ClientReport {
         if (application != null && (application.isBlank() || application.length() > MAX_NAME)) {
             throw new InvalidArgumentException("application", application, "1 to " + MAX_NAME + " characters");
+        }
+        if (instance != null) {
+            ClientName.check("instance", instance);
         }
         if (items.isEmpty() || items.size() > MAX_ITEMS) {
             throw new InvalidArgumentException("items", items.size() + " items", "1 to " + MAX_ITEMS + " items");
@@ -42,6 +48,26 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         items = List.copyOf(items);
     }
 
+    /** Creates the report of a client that names no registered instance. */
+    public ClientReport(NamespaceName namespace, ClientName client, @Nullable String application, boolean healthy,
+            List<ItemReport> items) {
+        this(namespace, client, application, healthy, items, null, null);
+    }
+
+    ClientReport withItems(List<ItemReport> others) {
+        return new ClientReport(namespace, client, application, healthy, others, service, instance);
+    }
+
+    ClientReport withoutService() {
+        return new ClientReport(namespace, client, application, healthy, items, null, instance);
+    }
+
+    /** Returns the most urgent state among the items that exist for the client. */
+    DeliveryState state() {
+        return items.stream().filter(item -> item.fetched() > 0 || !item.errors().isEmpty()).map(ItemReport::state)
+                .min(Comparator.naturalOrder()).orElse(DeliveryState.LOADED);
+    }
+
     /**
      * The state of one item in an application.
      *
@@ -49,8 +75,10 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
      * @param fetched the version that it has fetched last, 0 if the item does not exist for it
      * @param applied the version that it uses, 0 for none
      * @param errors why the fetched version was not applied, or only partly; at most {@value #MAX_ERRORS}
+     * @param properties the states of its properties; rejected ones count as errors if there are no others
      */
-    public record ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors) {
+    public record ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors,
+            PropertyStates properties) {
 
         /** Maximum errors per item. */
         public static final int MAX_ERRORS = 20;
@@ -63,15 +91,45 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
                 throw new InvalidArgumentException("errors", errors.size() + " errors",
                         "at most " + MAX_ERRORS + " errors");
             }
-            errors = List.copyOf(errors);
+            errors = errors.isEmpty() ? rejections(properties) : List.copyOf(errors);
+        }
+
+        /** Creates a report that says nothing about properties. */
+        public ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors) {
+            this(item, fetched, applied, errors, PropertyStates.NOT_REPORTED);
+        }
+
+        ItemReport with(List<BindingError> otherErrors, PropertyStates otherProperties) {
+            return new ItemReport(item, fetched, applied, otherErrors, otherProperties);
+        }
+
+        /** Returns the most urgent state. */
+        public DeliveryState state() {
+            return errors.isEmpty() ? properties.worst() : DeliveryState.REJECTED;
+        }
+
+        /** Returns false if there are errors, a restart is due, or a property changed by the version is overridden. */
+        boolean isApplied() {
+            return switch (state()) {
+                case REJECTED, NEEDS_RESTART -> false;
+                case OVERRIDDEN -> properties.version() == 0 || properties.version() < applied;
+                case UNKNOWN, LOADED, NOT_USED, IN_EFFECT -> true;
+            };
+        }
+
+        private static List<BindingError> rejections(PropertyStates properties) {
+            return properties.listed().stream().filter(one -> one.state() == DeliveryState.REJECTED).limit(MAX_ERRORS)
+                    .map(one -> new BindingError(one.name(),
+                            one.detail() == null || one.detail().isBlank() ? "rejected" : one.detail()))
+                    .toList();
         }
 
         /**
-         * Returns whether the application uses an older version or reports errors. A version newer than the current one
+         * Returns whether the application uses an older version or has not applied its own. A version newer than the current one
          * comes from a gray release and is not outdated.
          */
         boolean isBehind(long currentVersion) {
-            return applied < currentVersion || !errors.isEmpty();
+            return applied < currentVersion || !isApplied();
         }
 
         private static void check(String field, long version) {

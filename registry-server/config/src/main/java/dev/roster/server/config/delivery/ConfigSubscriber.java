@@ -4,7 +4,6 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import java.time.Instant;
-import java.util.Comparator;
 
 /**
  * An application that subscribes to an item.
@@ -15,14 +14,18 @@ import java.util.Comparator;
  * @param since since when that has been unchanged
  */
 record ConfigSubscriber(NamespaceName namespace, ClientReport all, ItemReport report, Instant since) {
-    static final Comparator<ConfigSubscriber> BY_NAME = Comparator.comparing(one -> one.all.client());
 
     boolean isWell(ClientHealth health) {
-        String application = all.application();
-        return all.healthy() && (application == null || health.isWell(namespace, application, all.client()));
+        String service = all.service();
+        String instance = all.instance();
+        if (service == null || instance == null) {
+            service = all.application();
+            instance = all.client().value();
+        }
+        return all.healthy() && (service == null || health.isWell(namespace, service, instance));
     }
 
     Client named() {
-        return new Client(all.client(), all.application(), report, since);
+        return new Client(all.client(), all.application(), report, since, all.service(), all.instance());
     }
 }

@@ -9,6 +9,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;
@@ -22,10 +23,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,9 +53,6 @@ public final class DeliveryReports {
     /** Maximum reports kept, typically a few hundred bytes each. Beyond that the oldest is evicted. */
     public static final int MAX_REPORTS = 20_000;
 
-    /** Maximum total characters of error texts. Beyond that, errors are counted but their texts are dropped. */
-    static final int MAX_ERROR_CHARACTERS = 8 * 1024 * 1024;
-
     /** Maximum reports accepted per clock second. Beyond that, applications are asked to wait. */
     public static final int MAX_REPORTS_PER_SECOND = 5_000;
 
@@ -62,9 +62,6 @@ public final class DeliveryReports {
     /** Maximum members whose summaries are read. A cluster has far fewer. */
     private static final int MAX_MEMBERS = 100;
 
-    private static final BindingError NOT_KEPT = new BindingError("",
-            "there are errors, but too many applications report some for this member to keep them");
-
     private record Reporter(NamespaceName namespace, ClientName client) {}
 
     /**
@@ -73,7 +70,7 @@ public final class DeliveryReports {
      * @param at when it came last
      * @param since per item, since when its report has been unchanged
      */
-    private record Kept(ClientReport report, Instant at, List<Instant> since, int errorCharacters) {}
+    private record Kept(ClientReport report, Instant at, List<Instant> since) {}
 
     private final Store store;
     private final String self;
@@ -82,9 +79,10 @@ public final class DeliveryReports {
     private final Counter received;
     private final Counter refused;
 
-    /** In the order of the last report, the oldest first. Guarded by itself, as is {@link #errorCharacters}. */
+    /** In the order of the last report, the oldest first. Guarded by itself, as are the next four. */
     private final Map<Reporter, Kept> reports = new LinkedHashMap<>();
-    private int errorCharacters;
+    private final ReportBudget budget = new ReportBudget();
+    private final Map<DeliveryState, Integer> byState = new EnumMap<>(DeliveryState.class);
     private long second;
     private int ofSecond;
     private volatile @Nullable DeliveryObserver observer;
@@ -116,10 +114,16 @@ public final class DeliveryReports {
                 .description("Reports that this member has refused because too many came at once").register(meters);
         Gauge.builder("roster.config.reporting", this, DeliveryReports::size)
                 .description("Applications whose report on their configuration this member keeps").register(meters);
+        for (DeliveryState state : DeliveryState.values()) {
+            Gauge.builder("roster.config.clients", this, all -> all.size(state))
+                    .description("Clients that report to this member, by the most urgent state of their properties")
+                    .tag("state", state.name().toLowerCase(Locale.ROOT)).register(meters);
+        }
     }
 
     /**
-     * Stores a report, replacing the client's previous one.
+     * Stores a report, replacing the client's previous one. A service that the caller may not register is left out, so
+     * that no application can pass for an instance of another.
      *
      * @return false if it was rejected by the rate limit
      */
@@ -137,8 +141,9 @@ public final class DeliveryReports {
             Reporter reporter = new Reporter(report.namespace(), report.client());
             before = reports.remove(reporter);
             forget(before);
-            Kept kept = bounded(report, now, before);
-            errorCharacters += kept.errorCharacters;
+            ClientReport bounded = budget.take(mayClaimService(caller, report) ? report : report.withoutService());
+            Kept kept = new Kept(bounded, now, since(bounded, now, before));
+            byState.merge(bounded.state(), 1, Integer::sum);
             reports.put(reporter, kept);
             change(kept);
             if (reports.size() > MAX_REPORTS) {
@@ -171,6 +176,12 @@ public final class DeliveryReports {
         caller.requireSomewhere(Role.APPLICATION, report.namespace(), null);
         report.items()
                 .forEach(item -> caller.require(Role.READER, new ItemKey(report.namespace(), item.item()).place()));
+    }
+
+    private static boolean mayClaimService(Caller caller, ClientReport report) {
+        String service = report.service();
+        return service == null
+                || caller.may(Role.APPLICATION, AccessScope.of(AccessScope.Kind.SERVICES, report.namespace(), service));
     }
 
     private boolean isWithinRate(Instant now) {
@@ -211,7 +222,7 @@ public final class DeliveryReports {
                 .filter(one -> one.report().fetched() == version && !one.report().errors().isEmpty())
                 .findFirst().map(one -> {
                     BindingError error = one.report().errors().getFirst();
-                    return one.client() + ": " + (error.property().isEmpty() ? "" : error.property() + ": ")
+                    return one.id() + ": " + (error.property().isEmpty() ? "" : error.property() + ": ")
                             + error.message();
                 });
     }
@@ -227,7 +238,7 @@ public final class DeliveryReports {
     /** Returns the other members' summaries of an item. */
     List<DeliverySummary> toldByOthers(ReadView view, ItemKey item) {
         return view.read(SummaryRecord.keys(item), MAX_MEMBERS).keys().stream().filter(this::isOfOthers)
-                .map(stored -> SummaryRecord.read(item.name(), stored)).toList();
+                .map(stored -> StatesRecord.read(view, item.name(), stored)).toList();
     }
 
     /** Returns whether a summary is another member's. This member's own is older than its in-memory reports. */
@@ -314,6 +325,13 @@ public final class DeliveryReports {
         }
     }
 
+    private int size(DeliveryState state) {
+        synchronized (reports) {
+            dropOld(clock.instant());
+            return byState.getOrDefault(state, 0);
+        }
+    }
+
     /** Evicts expired reports. They are in time order unless the clock was set back; then some expire late. */
     private void dropOld(Instant now) {
         Instant oldest = now.minus(LIFETIME);
@@ -330,34 +348,14 @@ public final class DeliveryReports {
 
     private void forget(@Nullable Kept kept) {
         if (kept != null) {
-            errorCharacters -= kept.errorCharacters;
+            budget.release(kept.report);
+            byState.merge(kept.report.state(), -1, Integer::sum);
             change(kept);
         }
     }
 
     private void change(Kept kept) {
         kept.report.items().forEach(item -> changed.add(new ItemKey(kept.report.namespace(), item.item())));
-    }
-
-    /** Returns the report to keep. If the budget for error texts is exhausted, a placeholder replaces its errors. */
-    private Kept bounded(ClientReport report, Instant now, @Nullable Kept before) {
-        int characters = 0;
-        for (ItemReport item : report.items()) {
-            for (BindingError error : item.errors()) {
-                characters += error.property().length() + error.message().length();
-            }
-        }
-        if (errorCharacters + characters <= MAX_ERROR_CHARACTERS) {
-            return new Kept(report, now, since(report, now, before), characters);
-        }
-        List<ItemReport> shortened = report.items().stream()
-                .map(item -> item.errors().isEmpty()
-                        ? item
-                        : new ItemReport(item.item(), item.fetched(), item.applied(), List.of(NOT_KEPT)))
-                .toList();
-        ClientReport kept = new ClientReport(report.namespace(), report.client(), report.application(),
-                report.healthy(), shortened);
-        return new Kept(kept, now, since(kept, now, before), 0);
     }
 
     /** Compares by position: clients report items in a stable order, and a moved item counts as just changed. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param clients how many applications subscribe to the item
  * @param versions counts per version, newest first
- * @param named a sample of the applications, first those that are outdated or have errors
+ * @param named a sample of the applications, first those that have not applied the current version
  */
 record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
 
@@ -27,11 +27,14 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
     static final int MAX_SHARED_NAMES = 30;
     static final int MAX_SHARED_ERRORS = 3;
 
+    /** Maximum size of all property lists in a shared summary, divided evenly among its applications. */
+    static final int MAX_SHARED_PROPERTY_CHARACTERS = 36_000;
+
     static final DeliverySummary EMPTY = new DeliverySummary(0, List.of(), List.of());
 
-    /** Those with errors first, then by name. */
-    static final Comparator<Client> ORDER = Comparator
-            .comparing((Client one) -> one.report().errors().isEmpty()).thenComparing(Client::client);
+    /** By state, the most urgent first, then by id. */
+    static final Comparator<Client> ORDER = Comparator.comparing((Client one) -> one.report().state())
+            .thenComparing(Client::id).thenComparing(Client::client);
 
     DeliverySummary {
         versions = List.copyOf(versions);
@@ -43,10 +46,12 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         Map<Long, Count> counts = new TreeMap<>(Comparator.reverseOrder());
         for (ConfigSubscriber follower : followers) {
             ItemReport report = follower.report();
-            int well = report.errors().isEmpty() ? 1 : 0;
+            int applied = report.isApplied() ? 1 : 0;
+            int failed = report.errors().isEmpty() ? 0 : 1;
             int ill = follower.isWell(health) ? 0 : 1;
-            counts.merge(report.applied(), new Count(report.applied(), 1, well, 0, 0, ill), Count::plus);
-            counts.merge(report.fetched(), new Count(report.fetched(), 0, 0, 1, 1 - well, 0), Count::plus);
+            counts.merge(report.applied(), new Count(report.applied(), 1, applied, 0, 0, ill, StateCounts.of(report)),
+                    Count::plus);
+            counts.merge(report.fetched(), new Count(report.fetched(), 0, 0, 1, failed, 0), Count::plus);
         }
         List<Client> behind = followers.stream().filter(one -> one.report().isBehind(currentVersion))
                 .map(ConfigSubscriber::named).sorted(ORDER).limit(DeliveryReports.MAX_PENDING).toList();
@@ -58,16 +63,16 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
                 Stream.concat(behind.stream(), others.stream()).toList());
     }
 
-    /** Returns the first by name, without sorting thousands for a few. */
+    /** Returns the first in order, without sorting thousands for a few. */
     private static List<Client> first(Stream<ConfigSubscriber> followers, int most) {
-        PriorityQueue<ConfigSubscriber> first = new PriorityQueue<>(ConfigSubscriber.BY_NAME.reversed());
+        PriorityQueue<Client> first = new PriorityQueue<>(ORDER.reversed());
         followers.forEach(one -> {
-            first.add(one);
+            first.add(one.named());
             if (first.size() > most) {
                 first.remove();
             }
         });
-        return first.stream().sorted(ConfigSubscriber.BY_NAME).map(ConfigSubscriber::named).toList();
+        return first.stream().sorted(ORDER).toList();
     }
 
     boolean isEmpty() {
@@ -79,16 +84,17 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         List<Count> kept = versions.stream()
                 .sorted(Comparator.comparingInt((Count count) -> count.clients() + count.fetched()).reversed())
                 .limit(MAX_VERSIONS).sorted(Comparator.comparingLong(Count::version).reversed()).toList();
+        List<Client> sample = named.stream().limit(MAX_SHARED_NAMES).toList();
         return new DeliverySummary(clients, kept,
-                named.stream().limit(MAX_SHARED_NAMES).map(DeliverySummary::shortened).toList());
+                sample.stream().map(one -> shortened(one, MAX_SHARED_PROPERTY_CHARACTERS / sample.size())).toList());
     }
 
-    private static Client shortened(Client pending) {
-        ItemReport report = pending.report();
-        return new Client(pending.client(), pending.application(),
-                new ItemReport(report.item(), report.fetched(), report.applied(),
-                        report.errors().stream().limit(MAX_SHARED_ERRORS).toList()),
-                pending.reportedAt());
+    private static Client shortened(Client one, int propertyCharacters) {
+        ItemReport report = one.report();
+        return new Client(one.client(), one.application(),
+                report.with(report.errors().stream().limit(MAX_SHARED_ERRORS).toList(),
+                        report.properties().cutTo(propertyCharacters)),
+                one.reportedAt(), one.service(), one.instance());
     }
 
     /** Merges this with another member's summary. */

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param details its labels, owner and description
  * @param gray the version staged by a gray release, empty if none is running
  * @param clients how many applications subscribe to it
- * @param well how many of them use the current or the gray version without errors
+ * @param well how many of them have applied the current or the gray version
  * @param failed how many report errors
  * @param example one that reports errors, null if none does
+ * @param states the states of those that use the current or the gray version without errors
+ * @param stateExample the most urgent of them that reports a property that is not in effect, null if none is known
  */
 public record ItemAdoption(ItemKey item, ReleaseEntry current, ItemDetails details, OptionalLong gray, int clients,
-        int well, int failed, Adoption.@Nullable Client example) {
+        int well, int failed, Adoption.@Nullable Client example, StateCounts states,
+        Adoption.@Nullable Client stateExample) {
 
     /** An item's overall status, most urgent first. */
     public enum Status {

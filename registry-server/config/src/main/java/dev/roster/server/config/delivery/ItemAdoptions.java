@@ -8,6 +8,7 @@ import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.AdoptionPage.LabelUse;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.ItemAdoption.Status;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
@@ -79,7 +80,8 @@ public final class ItemAdoptions {
         return items.items().stream().map(one -> {
             Tally tally = Objects.requireNonNull(tallies.get(one.item().name()));
             return new ItemAdoption(one.item(), one.current(), ItemNotes.read(stored, one.item()),
-                    view.grayVersion(one.item()), tally.clients, tally.well, tally.failed, tally.example);
+                    view.grayVersion(one.item()), tally.clients, tally.well, tally.failed, tally.example,
+                    tally.states, tally.stateExample);
         });
     }
 
@@ -108,7 +110,7 @@ public final class ItemAdoptions {
             ItemName item = SummaryRecord.item(stored.key());
             Tally tally = tallies.get(item);
             if (tally != null && reports.isOfOthers(stored)) {
-                tally.add(SummaryRecord.readCounts(item, stored));
+                tally.add(StatesRecord.readCounts(view, item, stored));
             }
         });
         return tallies;
@@ -130,36 +132,48 @@ public final class ItemAdoptions {
         private int well;
         private int failed;
         private @Nullable Client example;
+        private StateCounts states = StateCounts.NONE;
+        private @Nullable Client stateExample;
 
         Tally(long current) {
             this.current = current;
         }
 
         void add(ConfigSubscriber follower) {
+            ItemReport report = follower.report();
             clients++;
-            if (!follower.report().errors().isEmpty()) {
-                failed++;
-                example(follower.named());
-            } else if (!follower.report().isBehind(current)) {
-                well++;
+            failed += report.errors().isEmpty() ? 0 : 1;
+            if (report.applied() >= current) {
+                well += report.isApplied() ? 1 : 0;
+                states = states.plus(StateCounts.of(report));
             }
+            consider(follower.named());
         }
 
         void add(DeliverySummary others) {
             clients += others.clients();
             for (Count count : others.versions()) {
                 failed += count.failed();
-                well += count.version() >= current ? count.applied() : 0;
+                if (count.version() >= current) {
+                    well += count.applied();
+                    states = states.plus(count.states());
+                }
             }
-            others.named().stream().filter(one -> !one.report().errors().isEmpty()).findFirst()
-                    .ifPresent(this::example);
+            others.named().forEach(this::consider);
         }
 
-        /** Keeps the first by name, so that every member returns the same example. */
-        private void example(Client other) {
-            if (example == null || other.client().compareTo(example.client()) < 0) {
-                example = other;
+        private void consider(Client client) {
+            ItemReport report = client.report();
+            if (!report.errors().isEmpty()) {
+                example = first(example, client);
+            } else if (report.applied() >= current && StateCounts.of(report).notInEffect() > 0) {
+                stateExample = first(stateExample, client);
             }
+        }
+
+        /** Keeps the first in order, so that every member returns the same example. */
+        private static Client first(@Nullable Client kept, Client other) {
+            return kept == null || DeliverySummary.ORDER.compare(other, kept) < 0 ? other : kept;
         }
     }
 }

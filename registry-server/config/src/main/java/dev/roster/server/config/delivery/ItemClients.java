@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists an item's subscribers: all that report to this member, and those in other members' summaries. Thread-safe. */
@@ -32,7 +34,7 @@ public final class ItemClients {
     /**
      * Lists the subscribers of an item.
      *
-     * @param contains case-insensitive substring of the client or application name; empty for any
+     * @param contains case-insensitive substring of the registry id, or of the service, client or application name; empty for any
      * @param version the version that they use, 0 for none; null for any
      * @param limit most of them wanted, 1 to {@value #MAX_CLIENTS}
      * @throws dev.roster.server.config.ConfigException.ItemNotFoundException if there is no such item
@@ -45,8 +47,7 @@ public final class ItemClients {
         ReadView view = store.view();
         long current = new ConfigView(view).getRelease(item).entry().version();
         List<DeliverySummary> others = reports.toldByOthers(view, item);
-        List<ConfigSubscriber> own = reports.followers(item.namespace()).stream()
-                .filter(one -> one.report().item().equals(item.name())).toList();
+        List<ConfigSubscriber> own = own(item);
         Map<ClientName, Client> all = new HashMap<>();
         own.forEach(one -> all.put(one.all().client(), one.named()));
         // A client that switched members is known to both for a while.
@@ -58,21 +59,45 @@ public final class ItemClients {
                 .filter(one -> has(one, text))
                 .sorted(DeliverySummary.ORDER).toList();
         int clients = own.size() + others.stream().mapToInt(DeliverySummary::clients).sum();
-        boolean known = others.stream().allMatch(other -> other.clients() == other.named().size());
         List<Client> named = found.stream().limit(limit).toList();
         ClientProfiles profiles = new ClientProfiles(caller, item.namespace());
         own.forEach(one -> profiles.add(one.all()));
         profiles.addTold(view, others.stream().flatMap(other -> other.named().stream()).toList());
         return new Named(view.revision().value(), item, current, clients, named,
                 named.stream().map(Client::client).collect(Collectors.toMap(client -> client, profiles::of)),
-                known && found.size() <= limit);
+                areAllNamed(others) && found.size() <= limit);
+    }
+
+    /** Returns the names that an item's subscribers are known by. Checks no access. */
+    public Names names(ItemKey item) {
+        List<DeliverySummary> others = reports.toldByOthers(store.view(), item);
+        Set<String> names = Stream.concat(own(item).stream().map(ConfigSubscriber::named),
+                others.stream().flatMap(other -> other.named().stream()))
+                .flatMap(one -> Stream.of(one.id(), one.client().value())).collect(Collectors.toSet());
+        return new Names(names, areAllNamed(others));
+    }
+
+    private List<ConfigSubscriber> own(ItemKey item) {
+        return reports.followers(item.namespace()).stream().filter(one -> one.report().item().equals(item.name()))
+                .toList();
+    }
+
+    private static boolean areAllNamed(List<DeliverySummary> others) {
+        return others.stream().allMatch(other -> other.clients() == other.named().size());
     }
 
     private static boolean has(Client one, String text) {
-        String application = one.application();
-        return one.client().value().toLowerCase(Locale.ROOT).contains(text)
-                || (application != null && application.toLowerCase(Locale.ROOT).contains(text));
+        return Stream.of(one.instance(), one.service(), one.client().value(), one.application())
+                .anyMatch(name -> name != null && name.toLowerCase(Locale.ROOT).contains(text));
     }
+
+    /**
+     * The names of an item's subscribers.
+     *
+     * @param known their registry ids and client names
+     * @param complete whether these are all; other members share only a sample of their clients
+     */
+    public record Names(Set<String> known, boolean complete) {}
 
     /**
      * The subscribers of an item.
@@ -81,7 +106,7 @@ public final class ItemClients {
      * @param item the item
      * @param version its current version
      * @param clients the total number of subscribers, ignoring filters
-     * @param named the matching subscribers: those with errors first, then by name
+     * @param named the matching subscribers: by state, the most urgent first, then by id
      * @param profiles each one's profiles, inferred from its subscriptions
      * @param complete whether these are all matches; other members share only a sample of their clients
      */

@@ -2,6 +2,7 @@ package dev.roster.server.config.delivery;
 
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -39,10 +40,23 @@ public final class SharedReports implements AutoCloseable {
     /** Maximum items per round that are re-evaluated because they have a gray release. */
     static final int MAX_WATCHED_OF_A_ROUND = 200;
 
-    /** Maximum bytes per round, half the limit of a command; a summary has 100 KB at worst. */
+    /** Maximum bytes per round, half the limit of a command; a summary has 150,000 characters at worst. */
     private static final int MAX_BYTES_OF_A_ROUND = 1024 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger(SharedReports.class);
+
+    /** The two values that a summary is stored as. */
+    private record Encoded(Value summary, Value states) {
+        static final Encoded NONE = new Encoded(Value.EMPTY, Value.EMPTY);
+
+        static Encoded of(DeliverySummary shared) {
+            return shared.isEmpty() ? NONE : new Encoded(SummaryRecord.write(shared), StatesRecord.write(shared));
+        }
+
+        int size() {
+            return summary.size() + states.size();
+        }
+    }
 
     private final Store store;
     private final DeliveryReports reports;
@@ -50,7 +64,7 @@ public final class SharedReports implements AutoCloseable {
     private final RandomGenerator random;
     private final BooleanSupplier alone;
     private final Counter written;
-    private final Map<ItemKey, Value> told = new HashMap<>();
+    private final Map<ItemKey, Encoded> told = new HashMap<>();
     private LeaseId lease = LeaseId.NONE;
 
     /**
@@ -99,7 +113,7 @@ public final class SharedReports implements AutoCloseable {
         changed.addAll(reports.watched(MAX_WATCHED_OF_A_ROUND));
         boolean done = false;
         try {
-            Map<ItemKey, Value> next = next(changed);
+            Map<ItemKey, Encoded> next = next(changed);
             if (!next.isEmpty()) {
                 write(next);
             }
@@ -116,15 +130,15 @@ public final class SharedReports implements AutoCloseable {
         }
     }
 
-    /** Returns what is to be written, {@link Value#EMPTY} for what is to be deleted. */
-    private Map<ItemKey, Value> next(Set<ItemKey> changed) {
-        Map<ItemKey, Value> next = new HashMap<>();
+    /** Returns what is to be written, {@link Encoded#NONE} for what is to be deleted. */
+    private Map<ItemKey, Encoded> next(Set<ItemKey> changed) {
+        Map<ItemKey, Encoded> next = new HashMap<>();
         int bytes = 0;
         for (Map.Entry<ItemKey, DeliverySummary> entry : reports.summaries(changed).entrySet()) {
             ItemKey item = entry.getKey();
             DeliverySummary summary = entry.getValue();
-            Value value = summary.isEmpty() ? Value.EMPTY : SummaryRecord.write(summary.shared());
-            if (value.equals(told.getOrDefault(item, Value.EMPTY))) {
+            Encoded value = Encoded.of(summary.shared());
+            if (value.equals(told.getOrDefault(item, Encoded.NONE))) {
                 continue;
             }
             if (bytes > 0 && bytes + value.size() > MAX_BYTES_OF_A_ROUND) {
@@ -137,23 +151,31 @@ public final class SharedReports implements AutoCloseable {
         return next;
     }
 
-    private void write(Map<ItemKey, Value> next) {
+    private void write(Map<ItemKey, Encoded> next) {
         if (lease.isNone()) {
             lease = Outcome.await(store.grant(TTL, random::nextLong)).id();
         }
         List<Operation> operations = new ArrayList<>();
-        next.forEach((item, value) -> operations.add(value.equals(Value.EMPTY)
-                ? new DeleteKeys(SummaryRecord.key(item, self)).withoutPrevious()
-                : new PutKey(SummaryRecord.key(item, self), value, lease).withoutPrevious()));
+        next.forEach((item, value) -> {
+            Key key = SummaryRecord.key(item, self);
+            operations.add(store(key, value.summary()));
+            operations.add(store(StatesRecord.key(key), value.states()));
+        });
         Outcome.await(store.commit(Txn.of(operations.toArray(Operation[]::new))));
         written.increment();
         next.forEach((item, value) -> {
-            if (value.equals(Value.EMPTY)) {
+            if (value.equals(Encoded.NONE)) {
                 told.remove(item);
             } else {
                 told.put(item, value);
             }
         });
+    }
+
+    private Operation store(Key key, Value value) {
+        return value.equals(Value.EMPTY)
+                ? new DeleteKeys(key).withoutPrevious()
+                : new PutKey(key, value, lease).withoutPrevious();
     }
 
     /** Renews the lease. If it has expired during a store outage, all summaries are written again. */

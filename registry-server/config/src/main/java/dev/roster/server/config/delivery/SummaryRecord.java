@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes summaries; keys are in the package documentation. Version 1; a golden test guards the bytes. */
 final class SummaryRecord {
+    static final String KEYS = "config/delivery/";
+
     private static final int VERSION = 1;
-    private static final String KEYS = "config/delivery/";
 
     private SummaryRecord() {}
 
@@ -79,16 +80,23 @@ final class SummaryRecord {
      * @param item the item that it is of, which is in the key
      */
     static DeliverySummary read(ItemName item, KeyValue stored) {
-        return read(item, stored, true);
-    }
-
-    /** Reads a summary for bulk scans: skips the client list unless a client has errors. */
-    static DeliverySummary readCounts(ItemName item, KeyValue stored) {
-        return read(item, stored, false);
-    }
-
-    private static DeliverySummary read(ItemName item, KeyValue stored, boolean names) {
         ValueReader reader = new ValueReader(stored.value(), VERSION);
+        DeliverySummary counts = counts(reader);
+        int named = reader.count("pending");
+        List<Client> pending = new ArrayList<>(named);
+        for (int i = 0; i < named; i++) {
+            pending.add(pending(item, reader));
+        }
+        reader.end();
+        return new DeliverySummary(counts.clients(), counts.versions(), pending);
+    }
+
+    /** Reads a summary without its clients. */
+    static DeliverySummary readCounts(KeyValue stored) {
+        return counts(new ValueReader(stored.value(), VERSION));
+    }
+
+    private static DeliverySummary counts(ValueReader reader) {
         int clients = (int) reader.number("clients");
         int versions = reader.count("versions");
         List<Count> counts = new ArrayList<>(versions);
@@ -97,16 +105,7 @@ final class SummaryRecord {
                     (int) reader.number("applied"), (int) reader.number("fetched"), (int) reader.number("failed"),
                     (int) reader.number("unhealthy")));
         }
-        if (!names && counts.stream().noneMatch(count -> count.failed() > 0)) {
-            return new DeliverySummary(clients, counts, List.of());
-        }
-        int named = reader.count("pending");
-        List<Client> pending = new ArrayList<>(named);
-        for (int i = 0; i < named; i++) {
-            pending.add(pending(item, reader));
-        }
-        reader.end();
-        return new DeliverySummary(clients, counts, pending);
+        return new DeliverySummary(clients, counts, List.of());
     }
 
     private static Client pending(ItemName item, ValueReader reader) {

@@ -11,6 +11,9 @@
  * <ul>
  * <li>{@code config/delivery/<namespace>/<item>/<member>}: counts by version and a sample of clients, outdated ones
  * first; attached to the member's lease, so it expires with the member
+ * <li>{@code config/delivery-states/<namespace>/<item>/<member>}: the property states and registry ids of that summary,
+ * written in the same transaction. It is a key of its own because older members read summaries strictly. They still get
+ * a true {@code applied}, since the summary itself leaves out clients that have not tried their version
  * </ul>
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
  * switches members is counted twice until its report to the first one expires.

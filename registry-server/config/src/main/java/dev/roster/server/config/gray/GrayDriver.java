@@ -108,7 +108,8 @@ public final class GrayDriver {
         if (fault != null) {
             act(release, Kind.ROLLED_BACK, fault);
         } else if (settled && isDue(release, count, now)) {
-            act(release, release.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED, null);
+            act(release, release.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
+                    GrayWarning.unreached(release, count).map(GrayWarning::message).orElse(null));
         }
     }
 
@@ -116,7 +117,7 @@ public final class GrayDriver {
         GrayPlan plan = release.plan();
         Instant baked = release.stepSince().plus(plan.steps().get(release.step() - 1).bake());
         return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(baked)
-                && count.applied() >= plan.minClients();
+                && plan.isMetBy(count);
     }
 
     /** Returns the reason to roll a gray release back, null if there is none. */

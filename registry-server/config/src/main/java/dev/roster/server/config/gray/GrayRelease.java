@@ -139,6 +139,14 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
             checkPercentage("maxUnhealthyPercentage", maxUnhealthyPercentage);
         }
 
+        /**
+         * Returns whether enough clients have applied the version for an automatic step. Silence meets a minimum of 0,
+         * since foreign clients never report. Reports that all say "not tried" do not.
+         */
+        boolean isMetBy(Count count) {
+            return count.applied() >= Math.max(minClients, Math.min(count.states().untried(), 1));
+        }
+
         private static void checkPercentage(String field, int percentage) {
             if (percentage < 0 || percentage > 100) {
                 throw new InvalidArgumentException(field, percentage, "0 to 100");

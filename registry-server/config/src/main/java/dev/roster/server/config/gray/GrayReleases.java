@@ -19,6 +19,7 @@ import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.StateCounts;
 import dev.roster.server.config.gray.GrayException.GrayReleaseMismatchException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseNotFoundException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseStateException;
@@ -286,9 +287,10 @@ public final class GrayReleases {
             GrayRelease next = next(view, item, version, expectedNumber, author, Kind.PROMOTED, comment);
             made.clear();
             made.add(next);
-            String publisher = author.equals(GrayEvent.AUTOMATIC) ? next.startedBy() : author;
-            return new ChangePlan(publisher,
-                    List.of(new ItemChange.Promote(item, next.baseVersion(), version, comment)),
+            // The driver's remark belongs in the timeline, not in the comment of the version.
+            boolean automatic = author.equals(GrayEvent.AUTOMATIC);
+            return new ChangePlan(automatic ? next.startedBy() : author,
+                    List.of(new ItemChange.Promote(item, next.baseVersion(), version, automatic ? null : comment)),
                     List.of(unchanged(view, item)), versions -> operations(view, next));
         });
         return made.getFirst();
@@ -303,7 +305,8 @@ public final class GrayReleases {
         }
         check(release, kind);
         int step = kind == Kind.ADVANCED ? release.step() + 1 : release.step();
-        return release.after(new GrayEvent(clock.instant(), author, kind, step, detail, count(release)));
+        Count stored = count(release).with(StateCounts.NONE);
+        return release.after(new GrayEvent(clock.instant(), author, kind, step, detail, stored));
     }
 
     private static void check(GrayRelease release, Kind kind) {

@@ -140,7 +140,7 @@ class DeliveryReportsTest {
     @Test
     void boundsTheErrorsOfAllReports() {
         List<BindingError> many = Collections.nCopies(20, new BindingError("p".repeat(500), "m".repeat(500)));
-        int fit = DeliveryReports.MAX_ERROR_CHARACTERS / 20_000;
+        int fit = ReportBudget.MAX_ERROR_CHARACTERS / 20_000;
         for (int i = 0; i <= fit; i++) {
             report("client-" + i, 2, 1, many);
         }

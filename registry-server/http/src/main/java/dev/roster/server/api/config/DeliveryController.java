@@ -4,7 +4,7 @@ import dev.roster.api.config.BindingError;
 import dev.roster.api.config.ConfigAdoption;
 import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.ItemDeliveryRequest;
-import dev.roster.api.config.PendingClient;
+import dev.roster.api.config.PropertyReport;
 import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.argument.InvalidArgumentException;
@@ -16,10 +16,14 @@ import dev.roster.server.config.delivery.ClientName;
 import dev.roster.server.config.delivery.ClientReport;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.DeliveryState;
+import dev.roster.server.config.delivery.PropertyStates;
+import dev.roster.server.config.delivery.PropertyStates.Property;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.NotAudited;
@@ -61,8 +65,10 @@ final class DeliveryController {
     ResponseEntity<Void> report(Caller caller, @PathVariable String namespace, @PathVariable String client,
             @RequestBody DeliveryReportRequest request) {
         Boolean healthy = request.healthy();
+        String service = request.service();
         boolean taken = reports.add(caller, new ClientReport(new NamespaceName(namespace), new ClientName(client),
-                request.application(), healthy == null || healthy, items(request.items())));
+                request.application(), healthy == null || healthy, items(request.items()),
+                service == null ? null : new ServiceName(service).value(), request.instance()));
         if (!taken) {
             throw new ProblemException(ProblemReport
                     .of(ProblemKind.OVERLOADED,
@@ -111,7 +117,29 @@ final class DeliveryController {
         }
         List<BindingError> errors = request.errors();
         return new ItemReport(new ItemName(name), number(request.fetchedVersion()), number(request.appliedVersion()),
-                errors == null ? List.of() : errors.stream().map(DeliveryController::error).toList());
+                errors == null ? List.of() : errors.stream().map(DeliveryController::error).toList(),
+                properties(request.properties()));
+    }
+
+    private static PropertyStates properties(@Nullable List<PropertyReport> sent) {
+        if (sent == null) {
+            return PropertyStates.NOT_REPORTED;
+        }
+        List<Property> properties = new ArrayList<>();
+        for (int i = 0; i < sent.size(); i++) {
+            String place = "properties[" + i + "]";
+            PropertyReport one = sent.get(i);
+            if (one == null || one.name() == null || one.state() == null) {
+                throw new InvalidArgumentException(place, null, "a property with a name and a state");
+            }
+            try {
+                properties.add(new Property(one.name(), DeliveryState.valueOf(one.state().name()), one.detail(),
+                        one.version()));
+            } catch (InvalidArgumentException e) {
+                throw new InvalidArgumentException(place + "." + e.field(), e.value(), e.expected());
+            }
+        }
+        return PropertyStates.of(properties);
     }
 
     private static ClientReport.BindingError error(@Nullable BindingError error) {
@@ -131,12 +159,7 @@ final class DeliveryController {
         return new ConfigAdoption(item.namespace().value(), item.name().value(), adoption.version(), adoption.clients(),
                 adoption.fetched(), adoption.applied(), adoption.failed(),
                 adoption.versions().stream().map(GrayRecords::adopted).toList(),
-                adoption.pending().stream().map(DeliveryController::pending).toList());
-    }
-
-    private static PendingClient pending(Adoption.Client pending) {
-        ItemReport report = pending.report();
-        return new PendingClient(pending.client().value(), pending.application(), report.fetched(), report.applied(),
-                AdoptionRecords.errors(report), pending.reportedAt());
+                adoption.pending().stream().map(AdoptionRecords::pending).toList(),
+                AdoptionRecords.states(adoption.of(adoption.version()).states(), adoption.applied()));
     }
 }

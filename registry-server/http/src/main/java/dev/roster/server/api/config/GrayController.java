@@ -11,6 +11,7 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
@@ -39,11 +40,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}/configs/{item}/gray-releases")
 final class GrayController {
     private final GrayReleases releases;
+    private final GrayWarnings warnings;
     private final ConfigReleases items;
     private final ReadFence fence;
 
-    GrayController(GrayReleases releases, ConfigReleases items, ReadFence fence) {
+    GrayController(GrayReleases releases, GrayWarnings warnings, ConfigReleases items, ReadFence fence) {
         this.releases = releases;
+        this.warnings = warnings;
         this.items = items;
         this.fence = fence;
     }
@@ -61,7 +64,7 @@ final class GrayController {
         if (changeSet == null) {
             Publication publication = PublicationReader.publication("", request.format(), request.content(),
                     request.comment());
-            return answer(HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
+            return answer(caller, HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
                     seen -> releases.start(caller, key, seen, publication, plan)));
         }
         if (request.format() != null || request.content() != null || request.comment() != null) {
@@ -69,7 +72,7 @@ final class GrayController {
                     "either a change set or format, content and comment");
         }
         ChangeSetKey set = ChangeSetController.key(namespace, changeSet);
-        return answer(HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
+        return answer(caller, HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
                 seen -> releases.start(caller, key, seen, set, plan)));
     }
 
@@ -87,7 +90,8 @@ final class GrayController {
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new Page<>(revision, releases.list(caller, key).stream()
-                        .map(release -> GrayRecords.release(release, releases.count(release))).toList(), null));
+                        .map(release -> GrayRecords.release(caller, release, releases.count(release), warnings))
+                        .toList(), null));
     }
 
     @GetMapping("/{version}")
@@ -96,7 +100,7 @@ final class GrayController {
             @PathVariable long version, ReadOptions options) {
         ItemKey key = ConfigController.key(namespace, item);
         long revision = fence.await(options.linearizable(), options.minRevision());
-        return answer(HttpStatus.OK, revision, releases.get(caller, key, version));
+        return answer(caller, HttpStatus.OK, revision, releases.get(caller, key, version));
     }
 
     @PostMapping(path = "/{version}/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -108,7 +112,7 @@ final class GrayController {
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody GrayActionRequest request) {
         ItemKey key = ConfigController.key(namespace, item);
-        return answer(HttpStatus.OK, fence.current(), VersionTag.changeSeen(ifMatch,
+        return answer(caller, HttpStatus.OK, fence.current(), VersionTag.changeSeen(ifMatch,
                 () -> releases.get(caller, key, version).number(), seen -> act(caller, key, version, seen, request)));
     }
 
@@ -127,11 +131,11 @@ final class GrayController {
     }
 
     /** The entity tag is the number that changes must match; it does not change with the reports of applications. */
-    private ResponseEntity<GrayRelease> answer(HttpStatus status, long revision,
+    private ResponseEntity<GrayRelease> answer(Caller caller, HttpStatus status, long revision,
             dev.roster.server.config.gray.GrayRelease release) {
         return ResponseEntity.status(status)
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .header(HttpHeaders.ETAG, VersionTag.of(release.number()))
-                .body(GrayRecords.release(release, releases.count(release)));
+                .body(GrayRecords.release(caller, release, releases.count(release), warnings));
     }
 }

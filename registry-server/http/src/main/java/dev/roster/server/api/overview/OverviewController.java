@@ -11,6 +11,7 @@ import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.NamespaceSummary;
@@ -42,13 +43,15 @@ final class OverviewController {
     private final NamespaceSummaries situations;
     private final SubscriberCounts followers;
     private final GrayReleases grayReleases;
+    private final GrayWarnings grayWarnings;
     private final ReadFence fence;
 
     OverviewController(NamespaceSummaries situations, SubscriberCounts followers, GrayReleases grayReleases,
-            ReadFence fence) {
+            GrayWarnings grayWarnings, ReadFence fence) {
         this.situations = situations;
         this.followers = followers;
         this.grayReleases = grayReleases;
+        this.grayWarnings = grayWarnings;
         this.fence = fence;
     }
 
@@ -72,7 +75,8 @@ final class OverviewController {
                 Stream.concat(shown.failedChangeSets().stream(), shown.waitingChangeSets().stream()).limit(limit)
                         .map(ChangeSetRecords::set).toList(),
                 shown.approvals(),
-                first(shown.grayReleases(), limit, one -> GrayRecords.release(one, grayReleases.count(one))),
+                first(shown.grayReleases(), limit,
+                        one -> GrayRecords.release(caller, one, grayReleases.count(one), grayWarnings)),
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()));

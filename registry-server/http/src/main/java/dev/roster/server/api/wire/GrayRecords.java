@@ -1,14 +1,18 @@
 package dev.roster.server.api.wire;
 
 import dev.roster.api.config.AdoptedVersion;
+import dev.roster.api.config.ClientStates;
 import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
+import dev.roster.api.config.GrayWarning;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
+import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.security.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,21 +27,28 @@ public final class GrayRecords {
 
     private GrayRecords() {}
 
-    /** Returns a gray release with its current adoption. */
-    public static GrayRelease release(dev.roster.server.config.gray.GrayRelease release, Count count) {
+    /** Returns a gray release with its current adoption and warnings. */
+    public static GrayRelease release(Caller caller, dev.roster.server.config.gray.GrayRelease release, Count count,
+            GrayWarnings warnings) {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
                 release.startedBy(), release.startedAt(), release.step(), release.stepSince(),
                 plan.steps().stream().map(GrayRecords::step).toList(), plan.automatic(), plan.minClients(),
                 plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(count),
-                release.timeline().stream().map(GrayRecords::event).toList());
+                release.timeline().stream().map(GrayRecords::event).toList(),
+                warnings.of(caller, release, count).stream().map(one -> new GrayWarning(one.code(), one.step(),
+                        one.message(), one.instances(), one.blocking())).toList());
     }
 
     /** Returns the adoption counts of a version. */
     public static AdoptedVersion adopted(Count count) {
-        return new AdoptedVersion(count.version(), count.clients(), count.fetched(), count.failed(),
-                count.unhealthy());
+        return adopted(count, AdoptionRecords.states(count.states(), count.applied()));
+    }
+
+    private static AdoptedVersion adopted(Count count, @Nullable ClientStates states) {
+        return new AdoptedVersion(count.version(), count.clients(), count.fetched(), count.failed(), count.unhealthy(),
+                count.applied(), states);
     }
 
     private static GrayStep step(dev.roster.server.config.gray.GrayStep step) {
@@ -48,7 +59,7 @@ public final class GrayRecords {
     /** Returns what happened to a gray release. */
     public static GrayEvent event(dev.roster.server.config.gray.GrayRelease.GrayEvent event) {
         return new GrayEvent(event.at(), event.by(), GrayEvent.Kind.valueOf(event.kind().name()), event.step(),
-                event.detail(), adopted(event.count()));
+                event.detail(), adopted(event.count(), null));
     }
 
     /** Reads the steps and limits of a request. */

@@ -1,0 +1,57 @@
+package dev.roster.server.config.delivery;
+
+import dev.roster.server.config.delivery.ClientReport.BindingError;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import java.util.List;
+
+/** Bounds the texts of all reports that a member keeps. Counts and states survive a cut. Not thread-safe. */
+final class ReportBudget {
+
+    /** Maximum total characters of error texts. Beyond that, errors are counted but their texts are dropped. */
+    static final int MAX_ERROR_CHARACTERS = 8 * 1024 * 1024;
+
+    /** Maximum total size of property lists. Beyond that, a report keeps only its most urgent states. */
+    static final int MAX_PROPERTY_CHARACTERS = 8 * 1024 * 1024;
+
+    /** Maximum size of one report's property lists, so that a few clients cannot use up the total. */
+    static final int MAX_PROPERTY_CHARACTERS_OF_A_REPORT = 64 * 1024;
+
+    private static final List<BindingError> NOT_KEPT = List.of(new BindingError("",
+            "there are errors, but too many applications report some for this member to keep them"));
+
+    private int errors;
+    private int properties;
+
+    /** Returns the report, cut to what is left of the budget, and charges for it. */
+    ClientReport take(ClientReport report) {
+        boolean keepsErrors = errors + errorCharacters(report) <= MAX_ERROR_CHARACTERS;
+        int allowed = Math.min(MAX_PROPERTY_CHARACTERS_OF_A_REPORT, MAX_PROPERTY_CHARACTERS - properties);
+        ClientReport kept = report;
+        if (!keepsErrors || propertyCharacters(report) > allowed) {
+            int lists = (int) report.items().stream().filter(item -> item.properties().total() > 0).count();
+            kept = report.withItems(report.items().stream()
+                    .map(item -> item.with(keepsErrors || item.errors().isEmpty() ? item.errors() : NOT_KEPT,
+                            item.properties().cutTo(allowed / Math.max(lists, 1))))
+                    .toList());
+        }
+        errors += errorCharacters(kept);
+        properties += propertyCharacters(kept);
+        return kept;
+    }
+
+    /** Refunds a report that {@link #take} returned. */
+    void release(ClientReport kept) {
+        errors -= errorCharacters(kept);
+        properties -= propertyCharacters(kept);
+    }
+
+    private static int errorCharacters(ClientReport report) {
+        return report.items().stream().filter(item -> !item.errors().equals(NOT_KEPT))
+                .flatMap(item -> item.errors().stream())
+                .mapToInt(error -> error.property().length() + error.message().length()).sum();
+    }
+
+    private static int propertyCharacters(ClientReport report) {
+        return report.items().stream().mapToInt(item -> item.properties().size()).sum();
+    }
+}
