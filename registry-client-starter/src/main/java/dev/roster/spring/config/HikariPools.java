@@ -1,0 +1,116 @@
+package dev.roster.spring.config;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.StringUtils;
+
+/**
+ * Finds the Hikari pools among the singletons, and the properties that configure each. As the first post-processor it
+ * sees a pool before properties are bound to it, and before another one wraps it.
+ */
+final class HikariPools implements LiveProperties, BeanPostProcessor, PriorityOrdered {
+    private final ConfigurableApplicationContext context;
+    private final ConfigurableListableBeanFactory beans;
+    private final Supplier<PendingChanges> pending;
+    private final Executor later;
+    private final Map<String, HikariConfig> defaults = new ConcurrentHashMap<>();
+    private final Map<String, LivePool> pools = new ConcurrentSkipListMap<>();
+
+    HikariPools(ConfigurableApplicationContext context, Supplier<PendingChanges> pending, Executor later) {
+        this.context = context;
+        this.beans = context.getBeanFactory();
+        this.pending = pending;
+        this.later = later;
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof HikariConfig config && beans.containsBeanDefinition(name)
+                && beans.getMergedBeanDefinition(name).isSingleton()) {
+            defaults.putIfAbsent(name, HikariProperties.copy(config));
+        }
+        return bean;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof HikariDataSource pool && !pools.containsKey(name)) {
+            HikariProperties properties = propertiesOf(name);
+            if (properties != null) {
+                pools.put(name, new LivePool(name, pool, properties, context.getEnvironment(), later));
+            }
+        }
+        return bean;
+    }
+
+    private @Nullable HikariProperties propertiesOf(String name) {
+        HikariConfig base = defaults.get(name);
+        if (base == null) {
+            return null;
+        }
+        String poolPrefix = prefix(name);
+        List<String> connectionPrefixes = new ArrayList<>();
+        for (String dependency : beans.getDependenciesForBean(name)) {
+            String prefix = beans.containsBeanDefinition(dependency) ? prefix(dependency) : null;
+            if (prefix == null) {
+                continue;
+            }
+            Class<?> type = beans.getType(dependency, false);
+            HikariConfig config = defaults.get(dependency);
+            if (poolPrefix == null && config != null && type == HikariConfig.class) {
+                poolPrefix = prefix;
+                base = config;
+            } else if (isDataSourceProperties(type)) {
+                connectionPrefixes.add(prefix);
+            }
+        }
+        String connectionPrefix = connectionPrefixes.size() == 1 ? connectionPrefixes.get(0) : null;
+        return poolPrefix == null && connectionPrefix == null
+                ? null
+                : new HikariProperties(base, poolPrefix, connectionPrefix).withoutLoginOf(context.getEnvironment());
+    }
+
+    private @Nullable String prefix(String bean) {
+        ConfigurationProperties annotation = beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
+        return annotation == null ? null : annotation.prefix();
+    }
+
+    /** By name, since the class is optional and its package depends on the version of Spring Boot. */
+    private static boolean isDataSourceProperties(@Nullable Class<?> type) {
+        return type != null && (type.getName().matches("org\\.springframework\\.boot\\..*\\.DataSourceProperties")
+                || isDataSourceProperties(type.getSuperclass()));
+    }
+
+    @Override
+    public List<Effect> apply(Set<String> changed) {
+        // The list has Hikari's class by default, because a rebind would close the pool. A bean's name is the user's wish.
+        Set<String> excluded = StringUtils.commaDelimitedListToSet(
+                context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"));
+        List<Effect> effects = new ArrayList<>();
+        pools.forEach((name, pool) -> {
+            if (!excluded.contains(name)) {
+                effects.addAll(pool.prepare(changed, pending.get()));
+            }
+        });
+        return effects;
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+}

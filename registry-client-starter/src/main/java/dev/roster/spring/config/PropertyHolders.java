@@ -1,0 +1,226 @@
+package dev.roster.spring.config;
+
+import dev.roster.api.config.PropertyState;
+import dev.roster.spring.config.RosterContextRefresher.EffectiveChangeEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.config.NamedBeanHolder;
+import org.springframework.boot.context.properties.BoundConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
+import org.springframework.boot.context.properties.ConstructorBound;
+import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * The values behind every {@link RefreshableProperties}. It watches which bean a thread is creating, for two reasons: a
+ * singleton that reads a holder then may keep what it read, and a bean in {@code @RefreshScope} is created while the
+ * version is still on trial, and must get that version's values.
+ */
+final class PropertyHolders
+        implements
+            LiveProperties,
+            InstantiationAwareBeanPostProcessor,
+            ApplicationListener<EffectiveChangeEvent> {
+    static final String HOLDER_BEAN = "rosterRefreshableProperties";
+
+    private final ConfigurableApplicationContext context;
+    private final ConfigurableListableBeanFactory beans;
+    private final Supplier<PendingChanges> pending;
+    private final Map<String, Held> held = new ConcurrentHashMap<>();
+
+    // Of this context: a thread may be creating beans of several.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable Deque<String>> inCreation = new ThreadLocal<>();
+
+    /** By bean name. Replaced as a whole, so that all holders switch at once. */
+    private volatile Map<String, Object> accepted = Map.of();
+    private volatile Map<String, Object> onTrial = Map.of();
+    private volatile List<String> refreshScoped = List.of();
+    private volatile boolean refreshed;
+    private volatile List<Effect> latest = List.of();
+
+    /**
+     * A properties bean that has holders.
+     *
+     * @param copies what singletons read while they were created, by their names
+     */
+    private record Held(String name, Class<?> type, ConfigurationPropertyName prefix, Map<String, Object> copies) {}
+
+    PropertyHolders(ConfigurableApplicationContext context, Supplier<PendingChanges> pending) {
+        this.context = context;
+        this.beans = context.getBeanFactory();
+        this.pending = pending;
+    }
+
+    <T> RefreshableProperties<T> holderOf(Class<T> type) {
+        NamedBeanHolder<T> bean = beans.resolveNamedBean(type);
+        ConfigurationPropertiesBean properties = ConfigurationPropertiesBean.get(context, bean.getBeanInstance(),
+                bean.getBeanName());
+        if (properties == null) {
+            throw new IllegalArgumentException("RefreshableProperties<" + type.getName()
+                    + ">: expected a @ConfigurationProperties type. Annotate it, or inject the bean itself");
+        }
+        if (properties.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT) {
+            // A refresh binds this very object again.
+            return RefreshableProperties.of(bean.getBeanInstance());
+        }
+        Held entry = new Held(bean.getBeanName(), bean.getBeanInstance().getClass(),
+                ConfigurationPropertyName.of(properties.getAnnotation().prefix()), new ConcurrentHashMap<>());
+        if (!held.containsKey(entry.name())) {
+            // The bean has the values of its creation, which a lazily created holder must not begin with.
+            add(entry, refreshed ? bind(entry) : bean.getBeanInstance());
+        }
+        Held shared = Objects.requireNonNull(held.get(entry.name()));
+        return new RefreshableProperties<>(() -> type.cast(read(shared)));
+    }
+
+    private synchronized void add(Held entry, Object value) {
+        if (!held.containsKey(entry.name())) {
+            accept(Map.of(entry.name(), value));
+            held.put(entry.name(), entry);
+        }
+    }
+
+    private synchronized void accept(Map<String, Object> values) {
+        Map<String, Object> all = new HashMap<>(accepted);
+        all.putAll(values);
+        accepted = all;
+    }
+
+    private Object read(Held entry) {
+        Object tried = onTrial.get(entry.name());
+        if (tried != null && refreshScoped.stream().anyMatch(beans::isCurrentlyInCreation)) {
+            return tried;
+        }
+        Object value = Objects.requireNonNull(accepted.get(entry.name()));
+        Deque<String> creating = creating();
+        if (creating != null) {
+            entry.copies().putIfAbsent(creating.element(), value);
+        }
+        return value;
+    }
+
+    /** Binds earlier than {@link #apply} is called, which is after beans in {@code @RefreshScope} were created. */
+    @Override
+    public void onApplicationEvent(EffectiveChangeEvent event) {
+        if (context.equals(event.getSource())) {
+            latest = stage(event.getKeys());
+        }
+    }
+
+    @Override
+    public List<Effect> apply(Set<String> changed) {
+        return latest;
+    }
+
+    private List<Effect> stage(Set<String> changed) {
+        refreshed = true;
+        Map<String, Object> values = new HashMap<>();
+        List<Effect> effects = new ArrayList<>();
+        for (Held entry : held.values()) {
+            List<String> below = changed.stream().filter(name -> entry.prefix().isAncestorOf(PropertyNames.of(name)))
+                    .toList();
+            if (!below.isEmpty()) {
+                values.put(entry.name(), rebind(entry, below, effects));
+            }
+        }
+        if (!values.isEmpty()) {
+            refreshScoped = DefinedBean.allOf(beans).stream().filter(DefinedBean::isRefreshScoped)
+                    .map(DefinedBean::name).toList();
+        }
+        onTrial = values;
+        pending.get().add(new PendingChanges.Change() {
+            @Override
+            public void commit() {
+                accept(values);
+                discard();
+            }
+
+            @Override
+            public void discard() {
+                onTrial = Map.of();
+            }
+        });
+        return effects;
+    }
+
+    private Object rebind(Held entry, List<String> changed, List<Effect> effects) {
+        // Boot notes a new object for each property that it binds, which tells the type's own from others of its prefix.
+        Map<ConfigurationPropertyName, ConfigurationProperty> bound = beans.getBean(BoundConfigurationProperties.class)
+                .getAll();
+        Map<ConfigurationPropertyName, ConfigurationProperty> before = new HashMap<>(bound);
+        Object value = bind(entry);
+        for (String property : changed) {
+            ConfigurationPropertyName name = PropertyNames.of(property);
+            boolean removed = before.containsKey(name) && !context.getEnvironment().containsProperty(property)
+                    && !value.equals(accepted.get(entry.name()));
+            if (removed || !isSame(bound.get(name), before.get(name))) {
+                effects.add(new Effect(property, HOLDER_BEAN, PropertyState.IN_EFFECT, null));
+                entry.copies().forEach((bean, copy) -> {
+                    if (!copy.equals(value)) {
+                        effects.add(new Effect(property, bean, PropertyState.NEEDS_RESTART,
+                                "read RefreshableProperties while it was created"));
+                    }
+                });
+            }
+        }
+        return value;
+    }
+
+    private static boolean isSame(@Nullable Object one, @Nullable Object other) {
+        return one == other;
+    }
+
+    /** As Spring creates the bean: with the application's converters, validators and init methods. */
+    private Object bind(Held entry) {
+        return beans.initializeBean(ConstructorBound.from(beans, entry.name(), entry.type()), entry.name());
+    }
+
+    /** Returns the singletons that this thread is creating, the innermost first; null if there is none. */
+    private @Nullable Deque<String> creating() {
+        Deque<String> names = inCreation.get();
+        // A creation that fails has no callback.
+        while (names != null && !names.isEmpty() && !beans.isCurrentlyInCreation(names.peek())) {
+            names.pop();
+        }
+        if (names != null && names.isEmpty()) {
+            inCreation.remove();
+            return null;
+        }
+        return names;
+    }
+
+    @Override
+    public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+        if (beans.containsBeanDefinition(name) && beans.getMergedBeanDefinition(name).isSingleton()
+                && beans.isCurrentlyInCreation(name)) {
+            Deque<String> names = Objects.requireNonNullElseGet(creating(), ArrayDeque::new);
+            names.push(name);
+            inCreation.set(names);
+        }
+        return null;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        Deque<String> names = inCreation.get();
+        if (names != null && names.remove(name) && names.isEmpty()) {
+            inCreation.remove();
+        }
+        return bean;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.roster.spring.config;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.roster.spring.client.ApplicationThreads;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Scope;
+import org.springframework.core.env.Environment;
+
+/**
+ * Changes without a restart that a rebind cannot make: {@link RefreshableProperties}, Hikari pools and {@code @Value}.
+ * Holders can be injected with Roster switched off too, and then keep the values of the start.
+ */
+@AutoConfiguration(after = RosterConfigAutoConfiguration.class)
+public final class RosterLivePropertiesAutoConfiguration {
+
+    @Bean
+    PendingChanges rosterPendingChanges(ObjectProvider<RosterConfigSource> source) {
+        return new PendingChanges(() -> source.stream().anyMatch(items -> !items.pending().isEmpty()));
+    }
+
+    @Bean
+    static PropertyHolders rosterPropertyHolders(ConfigurableApplicationContext context,
+            ObjectProvider<PendingChanges> pending) {
+        return new PropertyHolders(context, pending::getObject);
+    }
+
+    @Bean(PropertyHolders.HOLDER_BEAN)
+    @Scope(BeanDefinition.SCOPE_PROTOTYPE)
+    <T> RefreshableProperties<T> rosterRefreshableProperties(PropertyHolders holders, DependencyDescriptor target) {
+        @SuppressWarnings("unchecked")
+        Class<T> type = (Class<T>) target.getResolvableType().as(RefreshableProperties.class).resolveGeneric();
+        if (type == null) {
+            throw new IllegalArgumentException("RefreshableProperties in " + target.getMember()
+                    + ": expected a @ConfigurationProperties type as its type argument");
+        }
+        return holders.holderOf(type);
+    }
+
+    @Bean
+    @ConditionalOnBean(RosterContextRefresher.class)
+    @ConditionalOnBooleanProperty("roster.config.refresh.value-annotations")
+    ValueAnnotations rosterValueAnnotations(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new ValueAnnotations(beans, environment);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(value = HikariDataSource.class, name = "com.zaxxer.hikari.util.Credentials")
+    @ConditionalOnBean(RosterContextRefresher.class)
+    static class Hikari {
+
+        @Bean
+        static HikariPools rosterHikariPools(ConfigurableApplicationContext context,
+                ObjectProvider<PendingChanges> pending) {
+            // It has a thread only while it has work, and the work ends when a pool is closed.
+            ScheduledThreadPoolExecutor background = new ScheduledThreadPoolExecutor(1,
+                    ApplicationThreads.named("roster-pools", context.getEnvironment()));
+            background.setKeepAliveTime(1, TimeUnit.SECONDS);
+            background.allowCoreThreadTimeOut(true);
+            return new HikariPools(context, pending::getObject, task -> {
+                var unused = background.schedule(task, 100, TimeUnit.MILLISECONDS);
+            });
+        }
+    }
+}
