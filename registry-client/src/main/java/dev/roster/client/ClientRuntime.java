@@ -48,6 +48,7 @@ final class ClientRuntime {
     private final Pause pause;
     private final RenewedCredentials credentials;
     private final TokenKeeper tokenKeeper;
+    private final DeniedItems deniedItems;
     private @Nullable Future<?> tokenChecks;
     private volatile boolean closed;
 
@@ -69,12 +70,13 @@ final class ClientRuntime {
                 floor);
         requests = new Requests(transport, addresses, floor, clock, random, settings.pause);
         credentials = new RenewedCredentials(settings.credentials);
-        tokenKeeper = new TokenKeeper(
-                new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO), credentials,
-                clock, lastGood::reseal);
+        Session once = new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO);
+        tokenKeeper = new TokenKeeper(once, credentials, clock, lastGood::reseal);
+        deniedItems = new DeniedItems(once, scheduler, random);
         Dispatcher dispatcher = new Dispatcher(listeners);
         stream = new WatchStream<>(settings, credentials, transport, addresses, floor, scheduler,
-                dispatcher, changes -> new Subscriptions(dispatcher, lastGood, settings.configClient, changes),
+                dispatcher, changes -> new Subscriptions(dispatcher, lastGood, settings.configClient,
+                        settings.isolateDeniedItems ? deniedItems : null, changes),
                 () -> reporters.forEach(ConfigReporter::moved));
         newKeyStream = (session, keys) -> new WatchStream<>(settings, session.credentials(), transport, addresses,
                 floor,
@@ -178,6 +180,7 @@ final class ClientRuntime {
         List.copyOf(sessionKeepers).forEach(SessionKeeper::close);
         List.copyOf(keepers).forEach(InstanceKeeper::close);
         keyStreams.forEach(WatchStream::close);
+        deniedItems.close();
         stream.close();
         listeners.shutdown();
         if (ownScheduler) {

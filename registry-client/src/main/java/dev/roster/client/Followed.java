@@ -35,6 +35,15 @@ interface Followed {
     /** Gives the revision up: the next request asks for a snapshot. */
     void forgetRevision();
 
+    /**
+     * Leaves out the targets for which the server has denied the stream, if they can be found. May block.
+     *
+     * @return whether any was left out, so that the stream is worth another attempt at once
+     */
+    default boolean isolate(RosterRejectedException reason) {
+        return false;
+    }
+
     /** Notes that the server refuses the stream. */
     void rejected(RosterRejectedException reason);
 }

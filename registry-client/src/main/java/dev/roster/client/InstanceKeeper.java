@@ -6,12 +6,14 @@ import dev.roster.api.registry.InstanceRegistration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -39,7 +41,8 @@ public final class InstanceKeeper implements AutoCloseable {
     private final Session session;
     private final String service;
     private final String id;
-    private final InstanceRegistration registration;
+    private volatile InstanceRegistration registration;
+    private final AtomicBoolean updated = new AtomicBoolean();
     private final Duration ttl;
     private final InstantSource clock;
     private final RandomGenerator random;
@@ -117,6 +120,19 @@ public final class InstanceKeeper implements AutoCloseable {
         return first.copy();
     }
 
+    /**
+     * Registers other metadata or traits in place of the next heartbeat, without taking the instance out of the traffic.
+     *
+     * @param changed with the same time to live
+     */
+    public void update(InstanceRegistration changed) {
+        if (!Objects.equals(changed.ttl(), registration.ttl())) {
+            throw new IllegalArgumentException("ttl: expected " + registration.ttl() + ", got " + changed.ttl());
+        }
+        registration = changed;
+        updated.set(true);
+    }
+
     void start() {
         schedule(Duration.ZERO);
     }
@@ -149,6 +165,9 @@ public final class InstanceKeeper implements AutoCloseable {
     private Duration attempt() {
         Duration heartbeat = ttl.dividedBy(HEARTBEATS_PER_TTL);
         if (Duration.between(lastSuccess, clock.instant()).compareTo(ttl) > 0) {
+            registerNext = true;
+        }
+        if (!leaving && updated.getAndSet(false)) {
             registerNext = true;
         }
         if (registerNext && leaving) {

@@ -209,6 +209,11 @@ public final class RosterClient implements AutoCloseable {
         }
 
         @Override
+        public ImportedConfig importConfig(String name, Runnable listener) {
+            return stream.followed().importConfig(namespace, name, listener);
+        }
+
+        @Override
         public AcknowledgementHold holdAcknowledgements() {
             return stream.holdAcknowledgements();
         }

@@ -45,6 +45,7 @@ public final class RosterClientBuilder {
     Path lastGoodFile;
     @Nullable
     ConfigClient configClient;
+    boolean isolateDeniedItems;
     InstantSource clock = InstantSource.system();
     LongSupplier nanos = System::nanoTime;
     RandomGenerator random = RandomGenerator.getDefault();
@@ -167,6 +168,15 @@ public final class RosterClientBuilder {
     /** Sets who follows configuration, by which gray releases choose; default nobody that they choose. */
     public RosterClientBuilder configClient(ConfigClient value) {
         configClient = value;
+        return this;
+    }
+
+    /**
+     * Sets whether a watched configuration item that the credentials may not read is left out of the stream, and tried
+     * again at least every ten seconds. Default false: the server then denies the whole stream.
+     */
+    public RosterClientBuilder isolateDeniedItems(boolean value) {
+        isolateDeniedItems = value;
         return this;
     }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class Subscriptions implements Followed {
     private final LastGood lastGood;
     private final Listener listener;
     private final @Nullable ConfigClient client;
+    private final @Nullable DeniedItems deniedItems;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Map<WatchKey, WatchTarget<ServiceInstances>> services = new LinkedHashMap<>();
@@ -51,7 +53,9 @@ final class Subscriptions implements Followed {
         void shrunk();
     }
 
-    Subscriptions(Dispatcher dispatcher, LastGood lastGood, @Nullable ConfigClient client, Listener listener) {
+    Subscriptions(Dispatcher dispatcher, LastGood lastGood, @Nullable ConfigClient client,
+            @Nullable DeniedItems deniedItems, Listener listener) {
+        this.deniedItems = deniedItems;
         this.dispatcher = dispatcher;
         this.lastGood = lastGood;
         this.client = client;
@@ -61,16 +65,26 @@ final class Subscriptions implements Followed {
     Watched<ServiceInstances> service(String namespace, String name, Consumer<? super ServiceInstances> consumer) {
         return subscribe(services, new WatchKey(Kind.SERVICE, namespace, name), consumer,
                 (a, b) -> a.instances().equals(b.instances()) && Objects.equals(a.definition(), b.definition()),
-                lastGood::service);
+                lastGood::service, null);
     }
 
     Watched<ConfigState> config(String namespace, String name, Consumer<? super ConfigState> consumer) {
-        return subscribe(configs, new WatchKey(Kind.CONFIG, namespace, name), consumer,
-                (a, b) -> Objects.equals(a.item(), b.item()), lastGood::config);
+        return config(namespace, name, consumer, null);
     }
 
-    private <T> Watched<T> subscribe(Map<WatchKey, WatchTarget<T>> targets, WatchKey key, Consumer<? super T> consumer,
-            BiPredicate<T, T> same, Function<WatchKey, Optional<T>> stored) {
+    ImportedConfig importConfig(String namespace, String name, Runnable onChange) {
+        Handle<ConfigState> handle = config(namespace, name, state -> onChange.run(), onChange);
+        return new ImportedItem(handle, handle.target, lastGood);
+    }
+
+    private Handle<ConfigState> config(String namespace, String name, Consumer<? super ConfigState> consumer,
+            @Nullable Runnable importer) {
+        return subscribe(configs, new WatchKey(Kind.CONFIG, namespace, name), consumer,
+                (a, b) -> Objects.equals(a.item(), b.item()), lastGood::config, importer);
+    }
+
+    private <T> Handle<T> subscribe(Map<WatchKey, WatchTarget<T>> targets, WatchKey key, Consumer<? super T> consumer,
+            BiPredicate<T, T> same, Function<WatchKey, Optional<T>> stored, @Nullable Runnable importer) {
         boolean grown = false;
         WatchTarget<T> target;
         lock.lock();
@@ -89,6 +103,9 @@ final class Subscriptions implements Followed {
                 grown = true;
             }
             target.addListener(consumer);
+            if (importer != null) {
+                target.addImporter(consumer, importer);
+            }
         } finally {
             lock.unlock();
         }
@@ -102,13 +119,14 @@ final class Subscriptions implements Followed {
     public Optional<Wanted> wanted() {
         lock.lock();
         try {
-            if (services.isEmpty() && configs.isEmpty()) {
+            List<WatchTarget<ConfigState>> items = configs.values().stream().filter(item -> !item.excluded()).toList();
+            if (services.isEmpty() && items.isEmpty()) {
                 return Optional.empty();
             }
             boolean resume = revision > 0 && services.values().stream().allMatch(WatchTarget::synced)
-                    && configs.values().stream().allMatch(WatchTarget::synced);
+                    && items.stream().allMatch(WatchTarget::synced);
             return Optional.of(new Wanted(new WatchRequest(services.keySet().stream().map(WatchKey::target).toList(),
-                    configs.keySet().stream().map(WatchKey::target).toList(), resume ? revision : null, client),
+                    items.stream().map(item -> item.key().target()).toList(), resume ? revision : null, client),
                     version));
         } finally {
             lock.unlock();
@@ -117,22 +135,54 @@ final class Subscriptions implements Followed {
 
     @Override
     public long version() {
+        return locked(() -> version);
+    }
+
+    @Override
+    public long revision() {
+        return locked(() -> revision);
+    }
+
+    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            return version;
+            return work.get();
         } finally {
             lock.unlock();
         }
     }
 
     @Override
-    public long revision() {
-        lock.lock();
-        try {
-            return revision;
-        } finally {
-            lock.unlock();
-        }
+    public boolean isolate(RosterRejectedException reason) {
+        return deniedItems != null && deniedItems.isolate(this, reason);
+    }
+
+    /** Returns the items of the stream that it has delivered, or those that it has not. */
+    List<WatchTarget<ConfigState>> items(boolean synced) {
+        return locked(() -> configs.values().stream().filter(item -> !item.excluded() && item.synced() == synced)
+                .toList());
+    }
+
+    boolean has(WatchTarget<ConfigState> item) {
+        return locked(() -> configs.containsValue(item));
+    }
+
+    /** Leaves an item out of the next stream. Its state stays. */
+    void exclude(WatchTarget<ConfigState> item, RosterRejectedException denial) {
+        locked(() -> {
+            item.exclude(denial);
+            rejection = null;
+            changed.signalAll();
+            return ++version;
+        });
+    }
+
+    void include(WatchTarget<ConfigState> item) {
+        locked(() -> {
+            item.include();
+            return ++version;
+        });
+        listener.grown();
     }
 
     @Override
@@ -263,7 +313,7 @@ final class Subscriptions implements Followed {
 
     private <T> void put(Map<WatchKey, WatchTarget<T>> targets, WatchKey key, T value) {
         WatchTarget<T> target = targets.get(key);
-        if (target != null && target.update(value)) {
+        if (target != null && target.update(value) && !target.imported()) {
             lastGood.put(key, value);
         }
     }
@@ -301,8 +351,9 @@ final class Subscriptions implements Followed {
             lock.lock();
             try {
                 while (origin() != Origin.SERVER && left > 0) {
-                    if (rejection != null) {
-                        throw new RosterRejectedException(rejection);
+                    RosterRejectedException reason = target.excluded() ? target.denial() : rejection;
+                    if (reason != null) {
+                        throw new RosterRejectedException(reason);
                     }
                     left = changed.awaitNanos(left);
                 }

@@ -45,6 +45,16 @@ public interface WatchOperations {
     }
 
     /**
+     * Watches a configuration item as {@link #config(String, Consumer)} does, but leaves it to the caller to say which
+     * version becomes the last good copy.
+     *
+     * @param listener called when the state has changed, and when a denial of access begins or ends
+     */
+    default ImportedConfig importConfig(String name, Runnable listener) {
+        throw new UnsupportedOperationException("imports are not supported by " + getClass().getName());
+    }
+
+    /**
      * Acknowledges no further change until the hold is closed. For a listener that hands its work to another thread: called there, it
      * holds back the change that the listener is told of, so that whoever drains an instance waits for that work too.
      */

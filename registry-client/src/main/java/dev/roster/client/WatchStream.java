@@ -380,6 +380,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             followed.forgetRevision();
             return;
         }
+        if (followed.isolate(reason)) {
+            return;
+        }
         health.disconnected(reason);
         followed.rejected(reason);
         pause();

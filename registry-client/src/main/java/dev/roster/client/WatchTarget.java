@@ -2,14 +2,17 @@ package dev.roster.client;
 
 import dev.roster.client.Watched.Origin;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One followed thing: its state and who listens. Guarded by the lock of {@link Subscriptions}, save for {@link #state()}.
+ * One followed thing: its state and who listens. Guarded by the lock of {@link Subscriptions}, save for {@link #state()}
+ * and {@link #denial()}.
  *
  * @param <T> the state
  */
@@ -18,9 +21,12 @@ final class WatchTarget<T> {
     private final BiPredicate<T, T> same;
     private final Dispatcher dispatcher;
     private final List<Consumer<? super T>> listeners = new ArrayList<>();
+    private final Map<Consumer<? super T>, Runnable> importers = new HashMap<>();
     private final CompletableFuture<T> fromServer = new CompletableFuture<>();
     private volatile State<T> state = new State<>(Origin.NONE, null);
     private boolean synced;
+    private boolean excluded;
+    private volatile @Nullable RosterRejectedException denial;
 
     /**
      * A state with its origin, read together.
@@ -56,6 +62,42 @@ final class WatchTarget<T> {
         synced = false;
     }
 
+    /** Returns whether it is left out of the stream. */
+    boolean excluded() {
+        return excluded;
+    }
+
+    /** Returns why access is denied, null if it is not. A denial lasts until the stream has delivered a state again. */
+    @Nullable
+    RosterRejectedException denial() {
+        return denial;
+    }
+
+    void exclude(RosterRejectedException reason) {
+        excluded = true;
+        synced = false;
+        denial = reason;
+        importers.values().forEach(dispatcher::dispatch);
+    }
+
+    void include() {
+        excluded = false;
+    }
+
+    /** Returns whether a listener decides which state becomes the last good copy. */
+    boolean imported() {
+        return !importers.isEmpty();
+    }
+
+    /**
+     * Makes a listener one that decides which state becomes the last good copy.
+     *
+     * @param onAccess run when a denial begins or ends
+     */
+    void addImporter(Consumer<? super T> listener, Runnable onAccess) {
+        importers.put(listener, onAccess);
+    }
+
     void addListener(Consumer<? super T> listener) {
         listeners.add(listener);
         T value = state.value();
@@ -67,6 +109,7 @@ final class WatchTarget<T> {
     /** Takes one listener away and tells whether any is left. */
     boolean removeListener(Consumer<? super T> listener) {
         listeners.remove(listener);
+        importers.remove(listener);
         return !listeners.isEmpty();
     }
 
@@ -88,6 +131,10 @@ final class WatchTarget<T> {
             for (Consumer<? super T> listener : listeners) {
                 dispatcher.dispatch(() -> listener.accept(value));
             }
+        }
+        if (denial != null && !excluded) {
+            denial = null;
+            importers.values().forEach(dispatcher::dispatch);
         }
         if (!fromServer.isDone()) {
             dispatcher.dispatch(() -> fromServer.complete(value));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class SubscriptionsTest {
     private final List<Long> told = new ArrayList<>();
     private final Subscriptions subscriptions = new Subscriptions(new Dispatcher(Runnable::run), LastGood.none(), null,
+            null,
             new Subscriptions.Listener() {
                 @Override
                 public void grown() {

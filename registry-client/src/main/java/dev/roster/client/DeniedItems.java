@@ -1,0 +1,137 @@
+package dev.roster.client;
+
+import dev.roster.api.watch.ConfigState;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps configuration items that the client may not read out of the stream. The server denies a whole stream for one
+ * such item, and names it only in prose. So each item is read by itself, which works with servers of every version, and
+ * a denied one is read again from time to time until it is allowed.
+ */
+final class DeniedItems {
+    private static final Logger LOG = LoggerFactory.getLogger(DeniedItems.class);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+    private final Session session;
+    private final ScheduledExecutorService scheduler;
+    private final RandomGenerator random;
+    private volatile boolean closed;
+
+    /** The last denial of the stream that no item explained, so that it does not cost a request per item each time. */
+    private @Nullable Unexplained unexplained;
+
+    private record Unexplained(String detail, long version, long revision) {}
+
+    /**
+     * Creates it.
+     *
+     * @param session has the credentials of the stream
+     */
+    DeniedItems(Session session, ScheduledExecutorService scheduler, RandomGenerator random) {
+        this.session = session;
+        this.scheduler = scheduler;
+        this.random = random;
+    }
+
+    /**
+     * Finds the items for which the stream was denied, and excludes them. Blocks; called by the stream's thread only.
+     *
+     * @return whether any was found
+     */
+    boolean isolate(Subscriptions subscriptions, RosterRejectedException reason) {
+        Unexplained now = new Unexplained(reason.problem().detail(), subscriptions.version(), subscriptions.revision());
+        if (!isDenial(reason) || now.equals(unexplained)) {
+            return false;
+        }
+        try {
+            // An item that was just added is the likely cause; one that has been received needs a revoked grant.
+            if (isolate(subscriptions, subscriptions.items(false))
+                    || isolate(subscriptions, subscriptions.items(true))) {
+                return true;
+            }
+            unexplained = now;
+        } catch (RosterException e) {
+            LOG.debug("Could not find out which item is denied", e);
+        }
+        return false;
+    }
+
+    private boolean isolate(Subscriptions subscriptions, List<WatchTarget<ConfigState>> items) {
+        boolean found = false;
+        for (WatchTarget<ConfigState> item : items) {
+            RosterRejectedException denial = read(item.key());
+            if (denial != null) {
+                LOG.warn(
+                        "Access to configuration '{}' of namespace '{}' is denied. It is tried again, and other items are "
+                                + "not affected: {}",
+                        item.key().name(), item.key().namespace(), denial.getMessage());
+                subscriptions.exclude(item, denial);
+                retryLater(subscriptions, item, new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random));
+                found = true;
+            }
+        }
+        return found;
+    }
+
+    private void retryLater(Subscriptions subscriptions, WatchTarget<ConfigState> item, Backoff backoff) {
+        try {
+            Future<?> unused = scheduler.schedule(() -> retry(subscriptions, item, backoff), backoff.next().toNanos(),
+                    TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Closed: denied items are no longer tried");
+        }
+    }
+
+    private void retry(Subscriptions subscriptions, WatchTarget<ConfigState> item, Backoff backoff) {
+        if (closed || !subscriptions.has(item)) {
+            return;
+        }
+        WatchKey key = item.key();
+        try {
+            if (read(key) == null) {
+                LOG.info("Access to configuration '{}' of namespace '{}' is allowed now", key.name(), key.namespace());
+                subscriptions.include(item);
+                return;
+            }
+        } catch (RosterException e) {
+            LOG.debug("Could not find out whether configuration '{}' is still denied", key.name(), e);
+        }
+        retryLater(subscriptions, item, backoff);
+    }
+
+    /** Stops retrying. Needed when the scheduler is the program's, which outlives the client. */
+    void close() {
+        closed = true;
+    }
+
+    /** Returns the denial, or null if the item may be read, whether or not it exists. */
+    private @Nullable RosterRejectedException read(WatchKey key) {
+        try {
+            session.tell(Call.read(new Call.Path("/namespaces").segment("namespace", key.namespace())
+                    .literal("/configs").segment("item", key.name()).query("secrets", "masked")));
+            return null;
+        } catch (RosterRejectedException e) {
+            if (isDenial(e)) {
+                return e;
+            }
+            if (e.problem().status() == 404) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isDenial(RosterRejectedException e) {
+        return e.is("forbidden");
+    }
+}
