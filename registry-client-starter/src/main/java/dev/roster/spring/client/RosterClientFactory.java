@@ -53,7 +53,7 @@ public final class RosterClientFactory {
                 .namespace(properties.namespace())
                 .credentials(credentials == null ? credentials(properties) : credentials)
                 .connectTimeout(properties.connectTimeout()).requestTimeout(properties.requestTimeout())
-                .retryFor(properties.retryFor());
+                .retryFor(properties.retryFor()).isolateDeniedItems(true);
         if (properties.lastGood().enabled()) {
             builder.lastGoodFile(lastGoodFile(properties, application));
         }
@@ -75,7 +75,8 @@ public final class RosterClientFactory {
         return builder.build();
     }
 
-    static Path lastGoodFile(RosterClientProperties properties, String application) {
+    /** Returns where the properties have an application keep its last good copy. */
+    public static Path lastGoodFile(RosterClientProperties properties, String application) {
         Path given = properties.lastGood().directory();
         Path directory = given == null ? Path.of(System.getProperty("user.home"), ".roster", "last-good") : given;
         String name = (properties.namespace() + "-" + application).replaceAll("[^A-Za-z0-9._-]", "_");

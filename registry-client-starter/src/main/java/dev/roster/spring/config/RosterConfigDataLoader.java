@@ -5,6 +5,7 @@ import dev.roster.client.Watched.Origin;
 import dev.roster.spring.config.RosterConfigDataResource.Demand;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigData;
@@ -36,8 +37,43 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
         if (source == null || resource.equals(RosterConfigDataResource.NONE)) {
             return ConfigData.EMPTY;
         }
-        RosterConfigSource.Answer answer = answer(source, resource);
-        ConfigItem item = answer.item();
+        ConfigItem item = answer(source, resource).item();
+        try {
+            return data(resource, item);
+        } catch (RosterConfigInvalidException e) {
+            return fallBack(source, resource, Objects.requireNonNull(item), e);
+        }
+    }
+
+    private ConfigData fallBack(RosterConfigSource source, RosterConfigDataResource resource, ConfigItem item,
+            RosterConfigInvalidException thrown) {
+        RosterConfigInvalidException failure = thrown.isAboutSecrets()
+                ? new RosterConfigInvalidException(item, source.advice().secrets(item))
+                : thrown;
+        String message = String.valueOf(failure.getMessage());
+        // The message of a parser quotes the document, so it stays in the log.
+        if (!source.unreadable(resource.item(),
+                failure.isAboutSecrets() ? message : "not valid " + item.format() + ", see the log")) {
+            throw failure;
+        }
+        ConfigItem copy = answer(source, resource).item();
+        log.error(rejectedAtStart(resource.item(), item.version(), copy == null ? 0 : copy.version(), message));
+        return data(resource, copy);
+    }
+
+    /**
+     * Returns the line in the log for a start with a last good copy.
+     *
+     * @param copy its version, 0 if the item did not exist then
+     */
+    static String rejectedAtStart(ItemName item, long rejected, long copy, String reason) {
+        return (rejected == 0 ? "The deletion" : "Version " + rejected) + " of " + item
+                + " is rejected, the application "
+                + (copy == 0 ? "starts without the item, as before" : "starts with the last good copy, version " + copy)
+                + ": " + reason;
+    }
+
+    private static ConfigData data(RosterConfigDataResource resource, @Nullable ConfigItem item) {
         if (item == null && resource.demand() == Demand.ITEM) {
             throw new ConfigDataResourceNotFoundException(resource);
         }
@@ -59,25 +95,19 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
                                 ? "missing, as it was when Roster was last there"
                                 : "the last good copy, version "
                                         + item.version())
-                        + " (" + reason(answer.failure()) + ")");
+                        + " (" + reason(answer.failure()) + ")"
+                        + (source.denied().contains(resource.item().shownIn(source.namespace()))
+                                ? ". " + source.advice().grant(resource.item())
+                                : ""));
             } else if (item != null) {
                 log.info("Loaded " + resource + ", version " + item.version());
             }
             return answer;
         } catch (RosterConfigUnavailableException e) {
+            logUnavailable(resource, e);
             if (resource.demand() == Demand.NOTHING) {
-                log.debug("Roster is away: " + resource + " is not known");
                 return new RosterConfigSource.Answer(Origin.SERVER, null, null);
             }
-            String message = Obstacle.of(e).headline() + ": " + resource
-                    + " is not known and there is no last good copy (" + reason(e.getCause())
-                    + "). If its import is optional, the application starts without configuration from Roster";
-            if (saidThatNothingIsKnown) {
-                log.debug(message);
-            } else {
-                log.error(message);
-            }
-            saidThatNothingIsKnown = true;
             throw new ConfigDataResourceNotFoundException(resource, e);
         } catch (IllegalArgumentException e) {
             if (resource.demand() == Demand.ITEM) {
@@ -86,6 +116,24 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
             log.warn("No configuration item can be called '" + resource.item().name()
                     + "': set roster.config.name to give the application's item another name");
             return new RosterConfigSource.Answer(Origin.SERVER, null, null);
+        }
+    }
+
+    private void logUnavailable(RosterConfigDataResource resource, RosterConfigUnavailableException e) {
+        if (e.grant() != null) {
+            log.warn("Roster denies access to " + resource + " (" + reason(e.getCause())
+                    + "). If its import is optional, the application runs without this item until it may read it. "
+                    + e.grant());
+            return;
+        }
+        String message = Obstacle.of(e).headline() + ": " + resource + " is not known and there is no last good copy ("
+                + reason(e.getCause())
+                + "). If its import is optional, the application starts without configuration from Roster";
+        if (saidThatNothingIsKnown || resource.demand() == Demand.NOTHING) {
+            log.debug(message);
+        } else {
+            log.error(message);
+            saidThatNothingIsKnown = true;
         }
     }
 

@@ -8,6 +8,7 @@ import dev.roster.spring.client.RosterClientFactory;
 import dev.roster.spring.client.RosterClientProperties;
 import dev.roster.spring.config.RosterConfigDataResource.Demand;
 import dev.roster.spring.registration.SubscriberName;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,9 @@ import org.springframework.boot.context.config.Profiles;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Resolves {@code spring.config.import=roster:} to the items of the application: {@code application},
@@ -105,6 +109,11 @@ final class RosterConfigDataLocationResolver implements ConfigDataLocationResolv
             SubscriberName.predict(binder, application).ifPresent(client::suggestSubscriber);
             return new RosterConfigSource(client, own == null ? application : own, identity, configProperties);
         }));
+        if (clientProperties.lastGood().enabled()) {
+            Path copy = RosterClientFactory.lastGoodFile(clientProperties, application);
+            bootstrap.register(RejectionFile.class,
+                    InstanceSupplier.of(new RejectionFile(copy.resolveSibling(copy.getFileName() + ".rejected"))));
+        }
         bootstrap.addCloseListener(RosterConfigDataLocationResolver::promote);
     }
 
@@ -114,7 +123,16 @@ final class RosterConfigDataLocationResolver implements ConfigDataLocationResolv
             return;
         }
         source.accept();
-        ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();
+        ConfigurableApplicationContext context = event.getApplicationContext();
+        context.addApplicationListener(new ApplicationListener<ContextRefreshedEvent>() {
+            @Override
+            public void onApplicationEvent(ContextRefreshedEvent refreshed) {
+                if (refreshed.getApplicationContext() == context) {
+                    source.started();
+                }
+            }
+        });
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
         beans.registerSingleton("rosterConfigSource", source);
         beans.registerSingleton("rosterClient", source.client());
         if (beans instanceof DefaultSingletonBeanRegistry registry) {

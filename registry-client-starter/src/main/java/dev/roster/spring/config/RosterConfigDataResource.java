@@ -40,6 +40,10 @@ final class RosterConfigDataResource extends ConfigDataResource {
 
     /** Returns the name of the property source, the same for every version. */
     String propertySourceName() {
+        return propertySourceName(item);
+    }
+
+    static String propertySourceName(ItemName item) {
         return RosterConfigDataLocationResolver.PREFIX + item.namespace() + "/" + item.name();
     }
 

@@ -20,6 +20,7 @@ final class RosterConfigFailureAnalyzer extends AbstractFailureAnalyzer<RosterCo
         String reason = cause.getCause() == null ? "" : String.valueOf(cause.getCause().getMessage());
         String description = "The application requires configuration from Roster, which could not be had, and there is no "
                 + "last good copy of it.\n\n    Item:   " + cause.item() + "\n    Reason: " + reason;
-        return new FailureAnalysis(description, Obstacle.of(cause).action(), cause);
+        String grant = cause.grant() == null ? "" : cause.grant() + "\n\n";
+        return new FailureAnalysis(description, grant + Obstacle.of(cause).action(), cause);
     }
 }

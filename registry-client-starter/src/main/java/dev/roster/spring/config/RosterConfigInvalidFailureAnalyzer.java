@@ -5,7 +5,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 
-/** Says which item cannot be read. */
+/** Says which item cannot be read, and what to do. */
 final class RosterConfigInvalidFailureAnalyzer extends AbstractFailureAnalyzer<RosterConfigInvalidException>
         implements
             Ordered {
@@ -17,7 +17,6 @@ final class RosterConfigInvalidFailureAnalyzer extends AbstractFailureAnalyzer<R
 
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable rootFailure, RosterConfigInvalidException cause) {
-        return new FailureAnalysis("The " + cause.getMessage(),
-                "Publish a corrected version of the item, or roll it back to an earlier one.", cause);
+        return new FailureAnalysis("The " + cause.description(), cause.action(), cause);
     }
 }

@@ -3,15 +3,16 @@ package dev.roster.spring.config;
 import dev.roster.api.config.ConfigClient;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.watch.ConfigState;
+import dev.roster.client.ImportedConfig;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterRejectedException;
-import dev.roster.client.Watched;
 import dev.roster.client.Watched.Origin;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration items that an application imports, from its start until its end: made before there is an application
  * context, and kept for refreshes. Knows of each item which version the application runs with, and which one it could not take in;
- * that one is left out until there is another. Safe for use by several threads.
+ * that one is left out until there is another. A version becomes the last good copy when the application has started with
+ * it, or a refresh has accepted it. Safe for use by several threads.
  */
 public final class RosterConfigSource {
     private static final Duration STEP = Duration.ofMillis(100);
@@ -30,9 +32,14 @@ public final class RosterConfigSource {
     private final ConfigClient identity;
     private final RosterConfigProperties properties;
     private final long deadline;
-    private final Map<ItemName, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<ItemName, ConfigImport> entries = new ConcurrentHashMap<>();
     private volatile Runnable onChange = () -> {};
     private volatile Runnable onReport = () -> {};
+    private volatile Runnable onAccess = () -> {};
+    private volatile Runnable onStarted = () -> {};
+    private volatile Runnable onDecision = () -> {};
+    private volatile boolean started;
+    private volatile @Nullable String unreadable;
 
     /**
      * Begins to wait for the server.
@@ -72,74 +79,6 @@ public final class RosterConfigSource {
     public record Report(ItemName item, Origin origin, long applied, long current, @Nullable Long rejected,
             @Nullable String reason, List<Problem> problems) {}
 
-    /** A version, and nothing else, of an item that may not exist. */
-    private record Version(long number, String hash) {
-        private static final Version NONE = new Version(0, "");
-
-        static Version of(@Nullable ConfigItem item) {
-            return item == null ? NONE : new Version(item.version(), item.contentHash());
-        }
-    }
-
-    /** One item. Guarded by itself. */
-    private static final class Entry {
-        private final Watched<ConfigState> watched;
-        private @Nullable ConfigItem loaded;
-        private @Nullable ConfigItem applied;
-        private Version seen = Version.NONE;
-        private @Nullable Version rejected;
-        private @Nullable String reason;
-        private List<Problem> problems = List.of();
-
-        Entry(Watched<ConfigState> watched) {
-            this.watched = watched;
-        }
-
-        /** Returns what is to be used of a state: it, or the version before if this one was rejected. */
-        synchronized @Nullable ConfigItem take(@Nullable ConfigItem current) {
-            seen = Version.of(current);
-            loaded = seen.equals(rejected) ? applied : current;
-            return loaded;
-        }
-
-        synchronized boolean isOutdated() {
-            return watched.current().map(state -> !seen.equals(Version.of(state.item()))).orElse(false);
-        }
-
-        synchronized boolean isPending() {
-            return !Version.of(loaded).equals(Version.of(applied));
-        }
-
-        synchronized long loadedVersion() {
-            return Version.of(loaded).number();
-        }
-
-        synchronized void accept() {
-            if (!seen.equals(rejected)) {
-                rejected = null;
-                reason = null;
-                problems = List.of();
-            }
-            applied = loaded;
-        }
-
-        synchronized void reject(String why, List<Problem> atFault) {
-            if (isPending()) {
-                rejected = Version.of(loaded);
-                reason = why;
-                problems = List.copyOf(atFault);
-                loaded = applied;
-            }
-        }
-
-        synchronized Report report(ItemName item) {
-            long current = watched.current().map(state -> Version.of(state.item()).number()).orElse(0L);
-            Version refused = rejected;
-            return new Report(item, watched.origin(), Version.of(applied).number(), current,
-                    refused == null ? null : refused.number(), reason, problems);
-        }
-    }
-
     RosterClient client() {
         return client;
     }
@@ -160,6 +99,11 @@ public final class RosterConfigSource {
         return client.namespace();
     }
 
+    Advice advice() {
+        Map<String, String> labels = Objects.requireNonNullElse(identity.labels(), Map.of());
+        return new Advice(namespace(), labels.getOrDefault(ConfigIdentity.APPLICATION, application));
+    }
+
     /**
      * Returns an item, and notes that it is loaded. Waits for the server while the application's start may; not after.
      *
@@ -167,15 +111,58 @@ public final class RosterConfigSource {
      * @throws IllegalArgumentException if no item can have that name
      */
     Answer load(ItemName name) {
-        Entry entry = entries.computeIfAbsent(name, key -> new Entry(
-                client.inNamespace(key.namespace()).watch().config(key.name(), state -> delivered())));
-        Exception failure = await(entry.watched);
-        ConfigState state = entry.watched.current().orElse(null);
+        ConfigImport entry = entries.computeIfAbsent(name, key -> new ConfigImport(key,
+                client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered)));
+        ImportedConfig watched = entry.watched();
+        Exception failure = await(watched);
+        ConfigState state = watched.current().orElse(null);
+        ConfigItem item = entry.take(state);
         if (state == null) {
-            entry.take(null);
-            throw new RosterConfigUnavailableException(name, failure);
+            throw new RosterConfigUnavailableException(name, failure,
+                    watched.denial().isPresent() ? advice().grant(name) : null);
         }
-        return new Answer(entry.watched.origin(), entry.take(state.item()), failure);
+        return new Answer(watched.origin(), item, failure);
+    }
+
+    /**
+     * Notes that the loaded version of an item cannot be turned into properties. At the start it is rejected in favor of
+     * the last good copy; later the refresh fails, and is rejected for this reason.
+     *
+     * @param reason without values
+     * @return whether another load gives the copy
+     */
+    boolean unreadable(ItemName name, String reason) {
+        ConfigImport entry = entries.get(name);
+        if (started) {
+            unreadable = reason;
+            return false;
+        }
+        if (entry == null || !entry.canFallBack()) {
+            return false;
+        }
+        entry.fallBack(reason, List.of());
+        return true;
+    }
+
+    /** Returns all items, by name. */
+    List<ConfigImport> imports() {
+        return entries.values().stream().sorted(Comparator.comparing(entry -> entry.name().shownIn(namespace())))
+                .toList();
+    }
+
+    /** Returns the items that the application may not read, by name. */
+    List<String> denied() {
+        return imports().stream().filter(entry -> entry.watched().denial().isPresent())
+                .map(entry -> entry.name().shownIn(namespace())).toList();
+    }
+
+    /** Notes that all beans were created with the loaded versions, which makes them the last good copies. */
+    void started() {
+        if (!started) {
+            started = true;
+            decided();
+            onStarted.run();
+        }
     }
 
     /** Returns the items of which another version is current than the one that was loaded last, by name. */
@@ -193,8 +180,8 @@ public final class RosterConfigSource {
 
     /** Notes that the application runs with what was loaded. */
     void accept() {
-        entries.values().forEach(Entry::accept);
-        onReport.run();
+        entries.values().forEach(ConfigImport::accept);
+        decided();
     }
 
     /**
@@ -203,14 +190,27 @@ public final class RosterConfigSource {
      * @param problems the properties at fault, as far as they are known
      */
     void reject(String reason, List<Problem> problems) {
-        entries.values().forEach(entry -> entry.reject(reason, problems));
+        String why = Objects.requireNonNullElse(unreadable, reason);
+        entries.values().forEach(entry -> entry.reject(why, problems));
+        decided();
+    }
+
+    private void decided() {
+        unreadable = null;
+        if (started) {
+            entries.values().forEach(ConfigImport::keep);
+            onDecision.run();
+        }
         onReport.run();
     }
 
-    /** Returns what the application makes of each item, by name. */
+    /**
+     * Returns what the application makes of each item, by name. Items that it may not read are left out: nothing is
+     * known of their current versions, and the server rejects a report that names one.
+     */
     public List<Report> reports() {
-        return entries.entrySet().stream().map(entry -> entry.getValue().report(entry.getKey()))
-                .sorted(Comparator.comparing(report -> report.item().shownIn(namespace()))).toList();
+        return imports().stream().filter(entry -> entry.watched().denial().isEmpty()).map(ConfigImport::report)
+                .toList();
     }
 
     /** Sets what is told when an item changes, by the client's thread for listeners. It must not block. */
@@ -223,12 +223,28 @@ public final class RosterConfigSource {
         onReport = listener;
     }
 
+    /** Sets what is called when {@link #denied} may have changed, by the client's thread for listeners. It must not block. */
+    void onAccess(Runnable listener) {
+        onAccess = listener;
+    }
+
+    /** Sets what is called once, when the application has {@linkplain #started() started}. */
+    void onStarted(Runnable listener) {
+        onStarted = listener;
+    }
+
+    /** Sets what is called when the start or a refresh has accepted or rejected versions, by its thread. */
+    void onDecision(Runnable listener) {
+        onDecision = listener;
+    }
+
     private void delivered() {
+        onAccess.run();
         onChange.run();
         onReport.run();
     }
 
-    private @Nullable Exception await(Watched<ConfigState> item) {
+    private @Nullable Exception await(ImportedConfig item) {
         try {
             while (item.origin() != Origin.SERVER && System.nanoTime() < deadline) {
                 item.await(STEP);
@@ -243,7 +259,7 @@ public final class RosterConfigSource {
         if (item.origin() == Origin.SERVER) {
             return null;
         }
-        Exception failure = client.watch().status().failure();
+        Exception failure = item.denial().map(Exception.class::cast).orElse(client.watch().status().failure());
         return failure == null ? new IllegalStateException("no answer within " + properties.timeout()) : failure;
     }
 }

@@ -50,7 +50,7 @@ final class TrialBinding {
     private static final Logger LOG = LoggerFactory.getLogger(TrialBinding.class);
 
     /** What Boot binds before there are beans. */
-    private static final Map<String, Bindable<?>> EARLY = Map.of("logging.level",
+    static final Map<String, Bindable<?>> EARLY = Map.of("logging.level",
             Bindable.mapOf(String.class, LogLevel.class), "spring.main.banner-mode", Bindable.of(Banner.Mode.class),
             "spring.main.web-application-type", Bindable.of(WebApplicationType.class),
             "spring.main.lazy-initialization", Bindable.of(Boolean.class));

@@ -3,8 +3,12 @@
  * items as they were written, and reports on what became of a version. Settings are {@code roster.config.*}.
  *
  * <p>Offers users {@link dev.roster.spring.config.RosterConfigListener} and {@link dev.roster.spring.config.RosterConfigEvent}, and
- * the {@linkplain dev.roster.spring.config.RosterConfigSource#reports reports} to whoever shows how it stands. Must not know
- * registration: a refresh never registers anew.
+ * the {@linkplain dev.roster.spring.config.RosterConfigSource#reports reports} to whoever shows how it stands. A refresh
+ * never registers anew; all that this package adds to the registration is the warning about items that it may not read.
+ *
+ * <p>A denied item costs no other: the client leaves it out of the stream, and tries it again. A version becomes the last
+ * good copy only when the application has accepted it, so a start can fall back on the copy when the current version
+ * fails its trial, or was rejected by the previous run.
  */
 @NullMarked
 package dev.roster.spring.config;

@@ -73,6 +73,14 @@ final class ManagedInstance {
         settle();
     }
 
+    /** Passes a change of the registration on to Roster. */
+    synchronized void registrationChanged() {
+        InstanceKeeper kept = keeper;
+        if (kept != null) {
+            kept.update(registration.toRequest());
+        }
+    }
+
     synchronized void end() {
         ended = true;
         settle();

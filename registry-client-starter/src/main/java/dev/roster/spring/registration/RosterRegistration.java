@@ -16,6 +16,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
  */
 public final class RosterRegistration implements Registration {
     private static final int MAX_ID_CHARACTERS = 128;
+    private static final int MAX_METADATA = 64;
 
     private final String service;
     private final @Nullable String id;
@@ -25,7 +26,7 @@ public final class RosterRegistration implements Registration {
     private final boolean secure;
     private final Duration ttl;
     private final @Nullable String zone;
-    private final Map<String, String> metadata;
+    private volatile Map<String, String> metadata;
 
     /**
      * Makes a registration.
@@ -59,6 +60,15 @@ public final class RosterRegistration implements Registration {
     /** Sets the port of the management server, which is told unless the metadata has one. */
     void initializeManagementPort(int known) {
         managementPort = known;
+    }
+
+    /** Sets an entry of the metadata if there is room for it, or removes it for null. */
+    synchronized void setMetadata(String name, @Nullable String value) {
+        Map<String, String> changed = new LinkedHashMap<>(metadata);
+        if (changed.remove(name) != null || told().size() < MAX_METADATA) {
+            changed.compute(name, (key, before) -> value);
+            metadata = Map.copyOf(changed);
+        }
     }
 
     InstanceRegistration toRequest() {

@@ -123,6 +123,16 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
         return (T) (instance == null ? OUT_OF_SERVICE : instance.status());
     }
 
+    /**
+     * Changes an entry of a registration's metadata. Roster has it with the next heartbeat; the instance keeps its traffic.
+     *
+     * @param value null removes the entry
+     */
+    public void setMetadata(RosterRegistration registration, String name, @Nullable String value) {
+        registration.setMetadata(name, value);
+        find(registration).ifPresent(ManagedInstance::registrationChanged);
+    }
+
     /** Returns a registration that is not yet deregistered. */
     Optional<ManagedInstance> find(RosterRegistration registration) {
         return Optional.ofNullable(instances.get(Key.of(registration)));

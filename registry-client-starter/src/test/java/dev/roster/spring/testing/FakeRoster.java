@@ -39,6 +39,7 @@ public final class FakeRoster implements AutoCloseable {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final List<String> reports = new CopyOnWriteArrayList<>();
     private final Set<String> tokens = ConcurrentHashMap.newKeySet();
+    private final Set<String> denied = ConcurrentHashMap.newKeySet();
     private final List<String> traces = new CopyOnWriteArrayList<>();
     private final Map<String, Map<String, String>> services = new TreeMap<>();
     private final Map<String, String> definitions = new TreeMap<>();
@@ -121,6 +122,34 @@ public final class FakeRoster implements AutoCloseable {
 
     public void refuse(boolean value) {
         refusing = value;
+    }
+
+    /**
+     * Denies reading an item, or allows it again. As the server does, it denies a whole stream and a whole report that name
+     * the item, and ends open streams.
+     */
+    public synchronized FakeRoster deny(String item, boolean value) {
+        if (value) {
+            denied.add(item);
+            streams.forEach(stream -> stream.exchange().close());
+            streams.clear();
+        } else {
+            denied.remove(item);
+        }
+        return this;
+    }
+
+    private boolean isDenied(String path, String body) {
+        if (path.equals("/api/v1/watch")) {
+            return targets(body.substring(Math.max(0, body.indexOf("\"configs\"")))).stream()
+                    .anyMatch(denied::contains);
+        }
+        return denied.stream().anyMatch(item -> {
+            String name = item.substring(item.indexOf('/') + 1);
+            String namespace = "/api/v1/namespaces/" + namespace(item);
+            return path.equals(namespace + "/configs/" + name)
+                    || (path.startsWith(namespace + "/config-reports/") && body.contains("\"" + name + "\""));
+        });
     }
 
     public synchronized void leave() {
@@ -261,6 +290,10 @@ public final class FakeRoster implements AutoCloseable {
             answer(exchange, 401, """
                     {"type": "x:y", "title": "t", "status": 401, "detail": "valid credentials are needed", "instance": "/",
                      "code": "unauthenticated", "violations": []}""");
+        } else if (isDenied(path, body)) {
+            answer(exchange, 403, """
+                    {"type": "x:y", "title": "t", "status": 403, "detail": "role reader is needed", "instance": "/",
+                     "code": "forbidden", "violations": []}""");
         } else if (path.equals("/api/v1/watch")) {
             watch(exchange, body);
         } else if (path.contains("/config-reports/")) {

@@ -1,0 +1,193 @@
+package dev.roster.spring.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.spring.config.RosterConfigEvent.Problem;
+import dev.roster.spring.config.RosterConfigSource.Report;
+import dev.roster.spring.testing.Applications;
+import dev.roster.spring.testing.FakeRoster;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** A version that an application rejects does not become its last good copy, and does not crash its next start. */
+@ExtendWith(OutputCaptureExtension.class)
+class StartTrialTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final AtomicBoolean SECOND_BANK_IS_UP = new AtomicBoolean();
+
+    @RegisterExtension
+    final Applications applications = new Applications().with("spring.config.import", "roster:")
+            .with("roster.config.timeout", "60s");
+
+    private final FakeRoster roster = applications.roster().publish("orders", "limits.max-amount: 5");
+
+    @BeforeEach
+    void begin() {
+        SECOND_BANK_IS_UP.set(false);
+    }
+
+    private ConfigurableApplicationContext run(String... arguments) {
+        return applications.run(WebApplicationType.NONE, Application.class, arguments);
+    }
+
+    private static Report report(ConfigurableApplicationContext context, String item) {
+        return context.getBean(RosterConfigSource.class).reports().stream()
+                .filter(report -> report.item().name().equals(item)).findFirst().orElseThrow();
+    }
+
+    private void rejectAndStop(String content) {
+        try (ConfigurableApplicationContext context = run()) {
+            roster.publish("orders", content);
+            await().atMost(SOON).until(() -> applications.lastGood().resolve("default-orders.json.rejected").toFile()
+                    .exists() && report(context, "orders").rejected() != null);
+        }
+    }
+
+    private static void assertRunsOnTheCopy(ConfigurableApplicationContext context) {
+        assertThat(context.getBean(Limits.class).maxAmount()).isEqualTo(5);
+        assertThat(report(context, "orders")).extracting(Report::applied, Report::current, Report::rejected)
+                .containsExactly(1L, 2L, 2L);
+    }
+
+    @Test
+    void startsOnTheCopyAfterARefreshHasRejectedAVersion(CapturedOutput output) {
+        rejectAndStop("limits.max-amount: many\nextra: true");
+
+        try (ConfigurableApplicationContext context = run()) {
+            assertRunsOnTheCopy(context);
+            assertThat(context.containsBean("extra")).isFalse();
+            assertThat(report(context, "orders").problems()).map(Problem::property)
+                    .containsExactly("limits.max-amount");
+            assertThat(output).contains("Version 2 of configuration 'orders' of Roster's namespace 'default' is "
+                    + "rejected, the application starts with the last good copy, version 1: limits.max-amount");
+        }
+
+        roster.leave();
+        assertThat(run().getBean(Limits.class).maxAmount()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"limits.max-amount: many", "logging.level.shop: loud", "a: [1", "a: '{cipher}***'"})
+    void startsOnTheCopyWhenABadVersionWasPublishedMeanwhile(String content) {
+        run().close();
+        roster.publish("orders", content);
+
+        ConfigurableApplicationContext context = run();
+
+        assertRunsOnTheCopy(context);
+        roster.publish("orders", "limits.max-amount: 7");
+        await().atMost(SOON).untilAsserted(() -> assertThat(report(context, "orders"))
+                .extracting(Report::applied, Report::rejected).containsExactly(3L, null));
+    }
+
+    @Test
+    void replacesOnlyTheItemAtFaultWithItsActiveDocuments() {
+        roster.publish("application", "a: old\nb: shared").publish("orders-eu",
+                "b: first\n---\nspring.config.activate.on-profile: eu\nb: eu\n---\n"
+                        + "spring.config.activate.on-profile: us\nb: us");
+        run("--spring.profiles.active=eu").close();
+        roster.publish("application", "a: new\nb: shared").publish("orders-eu",
+                "limits.max-amount: many\n---\nc: bad\nlogging.level.trial.of.start: trace");
+
+        ConfigurableApplicationContext context = run("--spring.profiles.active=eu");
+
+        assertThat(context.getEnvironment().resolvePlaceholders("${a} ${b} ${c:none}")).isEqualTo("new eu none");
+        assertThat(LoggerFactory.getLogger("trial.of.start").isTraceEnabled()).isFalse();
+        assertThat(report(context, "application")).extracting(Report::applied, Report::rejected).containsExactly(2L,
+                null);
+        assertThat(report(context, "orders-eu").rejected()).isEqualTo(2L);
+    }
+
+    @Test
+    void startsOnTheCopyWhenOnlyABeanShowsTheFaultAndTriesAgain() {
+        rejectAndStop("limits.max-amount: 6\nbank: second");
+        try (ConfigurableApplicationContext context = run()) {
+            assertRunsOnTheCopy(context);
+        }
+        SECOND_BANK_IS_UP.set(true);
+
+        ConfigurableApplicationContext context = run();
+
+        await().atMost(SOON).untilAsserted(() -> {
+            assertThat(report(context, "orders")).extracting(Report::applied, Report::rejected).containsExactly(2L,
+                    null);
+            assertThat(applications.lastGood().resolve("default-orders.json.rejected")).doesNotExist();
+        });
+    }
+
+    @Test
+    void takesARejectedVersionWhenThePropertyAtFaultIsOverridden() {
+        rejectAndStop("limits.max-amount: many\nextra: true");
+
+        ConfigurableApplicationContext context = run("--limits.maxAmount=9");
+
+        assertThat(context.containsBean("extra")).isTrue();
+        assertThat(report(context, "orders").rejected()).isNull();
+    }
+
+    @Test
+    void keepsTheCopyWhenAStartFails() {
+        run().close();
+        roster.publish("orders", "limits.max-amount: 6\nbank: second");
+        assertThatThrownBy(this::run).hasRootCauseMessage("no route");
+
+        roster.leave();
+
+        assertThat(run().getBean(Limits.class).maxAmount()).isEqualTo(5);
+    }
+
+    @Test
+    void failsAsSpringBootDoesWithoutACopy() {
+        roster.publish("orders", "limits.max-amount: many");
+
+        assertThatThrownBy(this::run).hasStackTraceContaining("limits.max-amount");
+    }
+
+    @ConfigurationProperties("limits")
+    record Limits(@DefaultValue("100") int maxAmount) {}
+
+    static class Bank {}
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableConfigurationProperties(Limits.class)
+    static class Application {
+
+        @Bean
+        @RefreshScope
+        Bank bank(@Value("${bank:first}") String name) {
+            if (name.equals("second") && !SECOND_BANK_IS_UP.get()) {
+                throw new IllegalStateException("no route");
+            }
+            return new Bank();
+        }
+
+        @Bean
+        @ConditionalOnProperty("extra")
+        String extra() {
+            return "extra";
+        }
+    }
+}
