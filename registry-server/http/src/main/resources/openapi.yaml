@@ -2863,7 +2863,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -7682,9 +7682,10 @@ components:
         locks: {type: array, items: {$ref: '#/components/schemas/ClaimSummary'}, description: 'Those that were claimed over 15 minutes ago by their holder while others wait, the oldest first'}
         maintenance: {type: array, items: {$ref: '#/components/schemas/HostMaintenance'}, description: 'Hosts that are being worked on, by host'}
         owners: {$ref: '#/components/schemas/ValueCounts'}
+        ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -7698,6 +7699,8 @@ components:
         longHeldLocks: {type: integer, format: int32, description: 'Locks that are held for long while others wait'}
         emergencies: {type: integer, format: int32, description: 'Versions that were published without review and still wait for one'}
         hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are being worked on, whichever owner was asked for'}
+        ineffectiveItems: {type: integer, format: int32, description: 'Items without errors of which a client reports a property that is not known to be in effect'}
+        untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
     RecentChanges:
       type: object
       required: [revision, instancesSince, changes]

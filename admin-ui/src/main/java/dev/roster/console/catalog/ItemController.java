@@ -7,6 +7,7 @@ import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
+import dev.roster.console.delivery.PropertyTable;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
@@ -22,7 +23,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** An item as it is now: who runs which version, and which of its lines take effect. */
+/** An item as it is now: its clients, the states of its properties, and its lines. */
 @Controller
 @RequestMapping("/console/ns/{ns}/configs/{item}")
 class ItemController {
@@ -51,7 +52,11 @@ class ItemController {
             return "console/catalog/gone";
         }
         GrayRelease gray = catalog.grayRelease(item).orElse(null);
-        List<ItemClient> clients = catalog.clients(item, "", null).named();
+        ItemClients listed = catalog.clients(item, "", null);
+        List<ItemClient> clients = listed.named();
+        PropertyTable properties = PropertyTable.of(listed,
+                gray == null ? Set.of(current.version()) : Set.of(current.version(), gray.version()));
+        model.addAttribute("properties", properties);
         model.addAttribute("shown", current).addAttribute("gray", gray);
         model.addAttribute("adoption",
                 Adoption.of(api.ask(catalog.get(item, "/adoption"), ConfigAdoption.class), clients, gray));
@@ -68,6 +73,7 @@ class ItemController {
             explain(catalog, current, application.isBlank() ? targets.getFirst() : Target.parse(application, profiles),
                     notes, model);
             notes.addErrors(current.version(), clients);
+            notes.addStates(current.version(), properties);
             if (gray != null && !Listing.isLarge(current)) {
                 notes.addGray(ns, catalog.compare(item, current.version(), gray.version()));
             }
@@ -84,9 +90,10 @@ class ItemController {
         ItemClients all = catalog.clients(item, "", null);
         ItemClients found = q.isBlank() && version == null ? all : catalog.clients(item, q.strip(), version);
         Slice<ItemClient> slice = Slice.of(found.named(), offset, Slice.ROWS);
-        model.addAttribute("name", item).addAttribute("found", found);
+        GrayRelease gray = catalog.grayRelease(item).orElse(null);
+        model.addAttribute("name", item).addAttribute("found", found).addAttribute("gray", gray);
         model.addAttribute("adoption", Adoption.of(api.ask(catalog.get(item, "/adoption"), ConfigAdoption.class),
-                all.named(), catalog.grayRelease(item).orElse(null)));
+                all.named(), gray));
         model.addAttribute("here",
                 Address.of(ns, "configs", item, "clients").with("q", q.strip()).with("version", version));
         model.addAttribute("slice", slice).addAttribute("rows", slice.items());

@@ -8,6 +8,8 @@ import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.PropertyState;
+import dev.roster.console.delivery.PropertyTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +34,7 @@ final class LineNotes {
 
     /** What a note says, the most urgent first. Its text is {@code config.note.<name>}. */
     enum Kind {
-        ERROR, BROKEN, GRAY, GRAY_REMOVED, OVERRIDDEN, INACTIVE, OVERRIDES, SAME, SECRET
+        ERROR, BROKEN, NEEDS_RESTART, OVERRIDDEN_IN_CLIENT, GRAY, GRAY_REMOVED, OVERRIDDEN, INACTIVE, OVERRIDES, SAME, SECRET
     }
 
     /**
@@ -84,6 +86,19 @@ final class LineNotes {
                         add(line, new Note(Kind.ERROR, error.message(), null));
                     }
                 });
+    }
+
+    /** Notes the lines whose value clients have loaded and do not use. Call it after {@link #addEffects}. */
+    void addStates(long version, PropertyTable properties) {
+        for (PropertyTable.Row row : properties.rows()) {
+            PropertyTable.Finding found = row.finding();
+            Integer line = lineOfProperty.get(relaxed(found.name()));
+            boolean restart = found.state() == PropertyState.NEEDS_RESTART;
+            if (line != null && found.version() == version && (restart || found.state() == PropertyState.OVERRIDDEN)) {
+                add(line, new Note(restart ? Kind.NEEDS_RESTART : Kind.OVERRIDDEN_IN_CLIENT,
+                        found.detail() == null ? "" : "(" + found.detail() + ")", null));
+            }
+        }
     }
 
     /** Notes what the version of a gray release has in place of these lines. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param names some that run with it
  * @param failing some that could not apply it
  */
-record Cohort(AdoptedVersion counts, List<String> names, List<ItemClient> failing) {
+record Cohort(AdoptedVersion counts, List<ItemClient> names, List<ItemClient> failing) {
     private static final int MAX_NAMES = 6;
     private static final int MAX_FAILING = 3;
 
@@ -27,7 +27,7 @@ record Cohort(AdoptedVersion counts, List<String> names, List<ItemClient> failin
         versions.put(release.version(), release.adoption());
         return versions.values().stream().map(counts -> new Cohort(counts,
                 clients.stream().filter(client -> client.appliedVersion() == counts.version()).limit(MAX_NAMES)
-                        .map(ItemClient::client).toList(),
+                        .toList(),
                 clients.stream()
                         .filter(client -> client.fetchedVersion() == counts.version() && !client.errors().isEmpty())
                         .limit(MAX_FAILING).toList()))

@@ -8,6 +8,7 @@ import dev.roster.api.config.ItemClients;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.delivery.PropertyTable;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -48,6 +49,7 @@ class ReleaseController {
                     ItemClients.class);
             model.addAttribute("clients", adoption.clients());
             model.addAttribute("cohorts", Cohort.of(release, adoption, clients.named()));
+            model.addAttribute("properties", PropertyTable.of(clients, Set.of(version)));
         }
         Documents documents = new Documents(ns, api);
         model.addAttribute("diff", documents.version(item, release.baseVersion())

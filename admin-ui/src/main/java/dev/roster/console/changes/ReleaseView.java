@@ -1,10 +1,12 @@
 package dev.roster.console.changes;
 
 import dev.roster.api.config.AdoptedVersion;
+import dev.roster.api.config.ClientState;
 import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayRelease.Status;
 import dev.roster.api.config.GrayStep;
+import dev.roster.console.delivery.StateCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +54,27 @@ record ReleaseView(GrayRelease release) {
         if (!active()) {
             return release.status().name();
         }
-        return now.failed() + now.unhealthy() > 0 ? "troubled" : now.clients() == 0 ? "silent" : "well";
+        if (now.failed() + now.unhealthy() > 0) {
+            return "troubled";
+        }
+        if (applied() == 0) {
+            return now.clients() == 0 ? "silent" : "untried";
+        }
+        return states().in(ClientState.IN_EFFECT) == now.clients() ? "well" : "unproven";
+    }
+
+    /** The clients that have loaded its version, by state. */
+    public StateCounts states() {
+        return StateCounts.of(release.adoption());
+    }
+
+    /** How many clients must have tried the version before an automatic step. */
+    public int needed() {
+        return Math.max(release.minClients(), states().total() > applied() ? 1 : 0);
+    }
+
+    private int applied() {
+        return Objects.requireNonNullElse(release.adoption().applied(), release.adoption().clients());
     }
 
     /** The end of the key of the sentence about what comes next. */
@@ -60,7 +82,7 @@ record ReleaseView(GrayRelease release) {
         if (paused() || !release.automatic()) {
             return paused() ? "paused" : "asked";
         }
-        if (release.adoption().clients() < release.minClients()) {
+        if (applied() < needed()) {
             return "few";
         }
         return atLastStep() ? "all" : "step";

@@ -1,6 +1,7 @@
 package dev.roster.console.editor;
 
 import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ClientState;
 import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
@@ -8,12 +9,14 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.delivery.States;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,22 +86,23 @@ class StepsController {
         }
     }
 
-    /** The page with steps that begin at a client without errors. */
+    /** The page with steps that begin at a client without errors, if possible one that needs no restart. */
     static ModelAndView proposal(Item item, Situation situation, EditForm form, NextStep step) {
-        Steps steps = situation.clients().named().stream().filter(client -> client.errors().isEmpty()).findFirst()
-                .map(client -> Steps.proposal(client.client(), zone(item, client)))
+        Steps steps = situation.clients().named().stream().filter(client -> client.errors().isEmpty())
+                .min(Comparator.comparing(client -> client.state() == ClientState.NEEDS_RESTART))
+                .map(client -> Steps.proposal(States.id(client), zone(item, client)))
                 .orElseGet(() -> Steps.proposal(null, null));
         return compare(page(form, step, form.fingerprint(situation), steps), situation, form);
     }
 
     private static @Nullable String zone(Item item, ItemClient client) {
-        String application = client.application();
-        if (application == null) {
+        String service = client.service() == null ? client.application() : client.service();
+        if (service == null) {
             return null;
         }
         try {
             return item.api().ask(ApiCall.get("/namespaces/{namespace}/services/{service}/instances/{instance}",
-                    item.namespace(), application, client.client()), Instance.class).zone();
+                    item.namespace(), service, States.id(client)), Instance.class).zone();
         } catch (RefusedException e) {
             // A client need not be registered, and an editor of items need not see services.
             return null;

@@ -1,6 +1,7 @@
 package dev.roster.console.overview;
 
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.overview.Overview;
@@ -9,6 +10,7 @@ import dev.roster.api.overview.RecentChange;
 import dev.roster.api.registry.ConcernKind;
 import dev.roster.api.registry.ServiceConcern;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record OverviewPage(Overview state, @Nullable String owner, long keys, List<RecentChange> changes,
         @Nullable ClusterStatus cluster) {
+    private static final int MAX_DOUBTFUL = 5;
 
     /** Whether nothing has been put into the namespace yet. */
     public boolean isEmpty() {
@@ -42,6 +45,25 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
         return state.changeSets().stream().filter(set -> set.failure() == null).toList();
     }
 
+    /** The items for which a client waits for a restart, or overrides a changed property. They need attention. */
+    public List<AdoptionSummary> untried() {
+        return ineffective().limit(state.counts().untriedItems()).toList();
+    }
+
+    /** The first of the other items with a property that is not known to be in effect. */
+    public List<AdoptionSummary> doubtful() {
+        return ineffective().skip(state.counts().untriedItems()).limit(MAX_DOUBTFUL).toList();
+    }
+
+    /** How many more of those there are. */
+    public int moreDoubtful() {
+        return state.counts().ineffectiveItems() - state.counts().untriedItems() - doubtful().size();
+    }
+
+    private Stream<AdoptionSummary> ineffective() {
+        return state.ineffectiveItems() == null ? Stream.empty() : state.ineffectiveItems().stream();
+    }
+
     public long approvals(ChangeSet set) {
         return set.verdicts().stream().filter(ChangeSetVerdict::approved).count();
     }
@@ -49,7 +71,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
     /** How much of what needs attention is not listed. */
     public int unlisted() {
         return state.counts().attention() - state.services().size() - state.items().size() - failed().size()
-                - state.locks().size();
+                - untried().size() - state.locks().size();
     }
 
     /** Members that the answering one does not hear from. */

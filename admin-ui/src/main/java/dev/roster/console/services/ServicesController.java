@@ -91,6 +91,9 @@ class ServicesController {
                 LoadBalancingTable.class, "service-not-found").map(LoadBalancingTable::instances).orElse(List.of());
         double sum = called.stream().mapToDouble(WeightedInstance::weight).sum();
         Optional<WeightedInstance> own = called.stream().filter(each -> each.id().equals(id)).findFirst();
+        if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
+            model.addAttribute("config", ServiceItems.ofInstance(ns, service, id, rights, api));
+        }
         model.addAttribute("row", new InstanceRow(instance));
         model.addAttribute("metadata", new TreeMap<>(instance.metadata()));
         model.addAttribute("share", own.map(each -> sum == 0 ? 1.0 / called.size() : each.weight() / sum).orElse(0.0));

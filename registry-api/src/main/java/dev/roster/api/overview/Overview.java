@@ -8,6 +8,7 @@ import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ValueCounts;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 /**
  * What needs attention in a namespace, and what is under way. Each list is cut to the limit that was asked for.
  *
@@ -22,10 +23,13 @@ import java.util.List;
  * @param locks those that were claimed over 15 minutes ago by their holder while others wait, the oldest first
  * @param maintenance hosts that are being worked on, by host
  * @param owners who answers for how much of what needs attention, whichever owner was asked for
+ * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect,
+ *     first the {@link OverviewCounts#untriedItems}; null from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
-        List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners) {
+        List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
+        @Nullable List<AdoptionSummary> ineffectiveItems) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);
@@ -33,5 +37,14 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         grayReleases = List.copyOf(grayReleases);
         locks = List.copyOf(locks);
         maintenance = List.copyOf(maintenance);
+        ineffectiveItems = ineffectiveItems == null ? null : List.copyOf(ineffectiveItems);
+    }
+
+    /** Creates an overview without property states. */
+    public Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
+            List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
+            List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners) {
+        this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
+                owners, null);
     }
 }

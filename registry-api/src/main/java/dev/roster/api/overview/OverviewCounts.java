@@ -15,13 +15,25 @@ package dev.roster.api.overview;
  * @param longHeldLocks locks that are held for long while others wait
  * @param emergencies versions that were published without review and still wait for one
  * @param hostsInMaintenance hosts that are being worked on, whichever owner was asked for
+ * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect
+ * @param untriedItems those of them for which a client waits for a restart, or overrides a property that the version
+ *     changed
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-        int emergencies, int hostsInMaintenance) {
+        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
+
+    /** Creates counts without property states. */
+    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
+            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
+            int emergencies, int hostsInMaintenance) {
+        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
+                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
+    }
+
     /** Returns how many services, items, change sets and locks need attention. */
     public int attention() {
-        return servicesInNeed + failedItems + failedChangeSets + longHeldLocks;
+        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

@@ -20,13 +20,13 @@ class ItemPagesTest extends CatalogTest {
         open("/configs/orders");
 
         assertThat(textOf(".verdict"))
-                .isEqualTo("2 of 4 clients run what they should. orders-4 could not apply version 2."
-                        + " 1 has not applied the current version yet.");
+                .isEqualTo("2 of 4 clients have loaded the current or the gray version. 2 clients do not report whether"
+                        + " it is in effect. orders-4 could not apply version 2. 1 has not loaded it yet.");
         assertThat(browser.rows("#clients[data-live] table")).extracting(row -> String.join("|", row.subList(0, 3)))
                 .containsExactly(
                         "1 behind|2|orders-4 could not apply 2 max-retries: must be at most 2 orders-2",
-                        "2 current|1|orders-1", "3 gray|1|orders-0");
-        assertThat(textOf("#gray")).startsWith("Version 3 is being tried by 1 of 4 clients. None reports errors");
+                        "2 current|1|orders-1 Loaded", "3 gray|1|orders-0 Loaded");
+        assertThat(textOf("#gray")).startsWith("Gray version 3 is loaded by 1 of 4 clients. None reports errors");
         assertThat(textsOf("#L1.wrong .note div")).containsExactly("a client reports: must be at most 2",
                 "in the gray release, orders:1 with the value 2");
 
@@ -47,6 +47,10 @@ class ItemPagesTest extends CatalogTest {
 
         assertThat(textOf(".verdict")).startsWith("0 of 1 client");
         assertThat(browser.page().select("#gray, a[href$='rollback?to=2']")).isEmpty();
+        open("/configs/orders/clients");
+        assertThat(textOf("main tbody")).contains("Still uses the withdrawn version 2");
+        open("/configs");
+        assertThat(textOf("#items")).contains("0 of 1 Arriving");
     }
 
     @Test

@@ -32,8 +32,8 @@ class ReleasePagesTest extends ChangesTest {
         report("a", 2, 2, "");
         report("b", 1, 1, "");
         open(PAGE);
-        assertThat(shown(".verdict")).startsWith("It goes well: 1 of 2 clients runs it")
-                .contains("The next step comes at");
+        assertThat(shown(".verdict")).startsWith("No errors so far: 1 of 2 clients has loaded it.")
+                .contains("1 client does not report whether it is in effect.", "The next step comes at");
 
         report("c", 2, 1, "{\"property\":\"timeout\",\"message\":\"too long\"}");
         open(PAGE);

@@ -50,6 +50,17 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 .toList();
     }
 
+    /** Returns the other items with a property that is not known to be in effect, first the {@link #untriedItems}. */
+    public List<ItemAdoption> ineffectiveItems() {
+        return items.stream().filter(item -> item.failed() == 0 && item.states().notInEffect() > 0)
+                .sorted(Comparator.comparingInt(item -> -item.states().untried())).toList();
+    }
+
+    /** Returns those for which a client waits for a restart, or overrides a property that the version changed. */
+    public List<ItemAdoption> untriedItems() {
+        return only(ineffectiveItems(), item -> item.states().untried() > 0);
+    }
+
     /** Returns the change sets that were not published at their time. */
     public List<ChangeSet> failedChangeSets() {
         return only(changeSets, set -> set.failure() != null);
@@ -77,7 +88,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         Map<String, Integer> counts = new TreeMap<>();
         Consumer<String> count = owner -> counts.merge(owner, 1, Integer::sum);
         servicesInNeed().forEach(service -> Optional.ofNullable(service.owner()).ifPresent(count));
-        failedItems().forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
+        Stream.concat(failedItems().stream(), untriedItems().stream())
+                .forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
         return ServiceHealth.Distribution.of(counts);

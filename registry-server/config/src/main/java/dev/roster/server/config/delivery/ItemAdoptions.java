@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,8 @@ public final class ItemAdoptions {
 
     private Map<ItemName, Tally> tallies(ReadView view, NamespaceName namespace, List<ItemPage.Entry> items) {
         Map<ItemName, Tally> tallies = new HashMap<>();
-        items.forEach(one -> tallies.put(one.item().name(), new Tally(one.current().version())));
+        items.forEach(one -> tallies.put(one.item().name(),
+                new Tally(one.current().version(), new ConfigView(view).grayVersion(one.item()))));
         reports.followers(namespace).forEach(follower -> {
             Tally tally = tallies.get(follower.report().item());
             if (tally != null) {
@@ -128,6 +130,7 @@ public final class ItemAdoptions {
     /** The counts for one item. */
     private static final class Tally {
         private final long current;
+        private final long gray;
         private int clients;
         private int well;
         private int failed;
@@ -135,15 +138,21 @@ public final class ItemAdoptions {
         private StateCounts states = StateCounts.NONE;
         private @Nullable Client stateExample;
 
-        Tally(long current) {
+        Tally(long current, OptionalLong gray) {
             this.current = current;
+            this.gray = gray.orElse(current);
+        }
+
+        /** The version of an aborted gray release is newer than the current one, but not live. */
+        private boolean isLive(long version) {
+            return version == current || version == gray;
         }
 
         void add(ConfigSubscriber follower) {
             ItemReport report = follower.report();
             clients++;
             failed += report.errors().isEmpty() ? 0 : 1;
-            if (report.applied() >= current) {
+            if (isLive(report.applied())) {
                 well += report.isApplied() ? 1 : 0;
                 states = states.plus(StateCounts.of(report));
             }
@@ -154,7 +163,7 @@ public final class ItemAdoptions {
             clients += others.clients();
             for (Count count : others.versions()) {
                 failed += count.failed();
-                if (count.version() >= current) {
+                if (isLive(count.version())) {
                     well += count.applied();
                     states = states.plus(count.states());
                 }
@@ -166,7 +175,7 @@ public final class ItemAdoptions {
             ItemReport report = client.report();
             if (!report.errors().isEmpty()) {
                 example = first(example, client);
-            } else if (report.applied() >= current && StateCounts.of(report).notInEffect() > 0) {
+            } else if (isLive(report.applied()) && StateCounts.of(report).notInEffect() > 0) {
                 stateExample = first(stateExample, client);
             }
         }

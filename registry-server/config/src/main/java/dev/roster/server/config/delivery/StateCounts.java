@@ -29,7 +29,7 @@ public record StateCounts(int needsRestart, int overridden, int unknown, int not
     }
 
     /** Returns how many clients report a property that is not known to be in effect. */
-    int notInEffect() {
+    public int notInEffect() {
         return needsRestart + overridden + unknown + notUsed;
     }
 

@@ -79,7 +79,7 @@ final class OverviewController {
                         one -> GrayRecords.release(caller, one, grayReleases.count(one), grayWarnings)),
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
-                HealthRecords.counts(all.owners()));
+                HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -89,7 +89,7 @@ final class OverviewController {
                 shown.services().stream().mapToInt(ServiceHealth::healthy).sum(), shown.items().size(),
                 shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
-                shown.maintenance().size());
+                shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size());
     }
 
     private static <T, R> List<R> first(List<T> all, int limit, Function<T, R> record) {
