@@ -126,12 +126,18 @@ final class AccessCommand {
     }
 
     private List<HolderGrants> all(String namespace) throws IOException, Refused {
-        List<HolderGrants> all = new ArrayList<>();
+        return all(server, path(namespace) + "/grants", new TypeReference<>() {});
+    }
+
+    /** Returns all pages of a list. */
+    static <T> List<T> all(ServerConnection server, String path, TypeReference<Page<T>> type)
+            throws IOException, Refused {
+        List<T> all = new ArrayList<>();
         String cursor = "";
         do {
-            Page<HolderGrants> page;
-            try (InputStream answer = server.get(path(namespace) + "/grants?limit=" + PAGE + cursor)) {
-                page = JSON.readValue(answer.readAllBytes(), new TypeReference<Page<HolderGrants>>() {});
+            Page<T> page;
+            try (InputStream answer = server.get(path + "?limit=" + PAGE + cursor)) {
+                page = JSON.readValue(answer.readAllBytes(), type);
             }
             all.addAll(page.items());
             cursor = page.nextCursor() == null ? "" : "&cursor=" + encode(page.nextCursor());

@@ -1,6 +1,9 @@
 package dev.roster.server.cli;
 
+import dev.roster.api.Page;
+import dev.roster.api.security.Application;
 import dev.roster.api.security.IssuedToken;
+import dev.roster.api.security.Token;
 import dev.roster.server.cli.OperatorCommand.Refused;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,18 +12,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.type.TypeReference;
 
 /** Registers an application with a running server, and prints what to add to its configuration. */
 @Command(name = "app", description = "Makes a token for an application, and says what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
 final class AppCommand implements Callable<String> {
+    private static final String WARNING = "\nWarning: another token of %s %s, and this one %s. If it is to replace that "
+            + "one, run the command again with %s.";
+
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
@@ -30,8 +39,11 @@ final class AppCommand implements Callable<String> {
     @Option(names = "--namespace", paramLabel = "NAMESPACE", description = "Where its service is; default if none is given.")
     private String namespace = "default";
 
-    @Option(names = "--profiles", paramLabel = "PROFILES", split = ",", description = "Under which it runs, with commas between them.")
+    @Option(names = "--profiles", paramLabel = "PROFILES", split = ",", description = "Under which it runs, with commas between them; added to those that it has.")
     private @Nullable List<String> profiles;
+
+    @Option(names = "--secrets", description = "Lets the token read the secrets in the configuration of its namespace.")
+    private boolean secrets;
 
     @Option(names = "--ttl", paramLabel = "TIME", description = "How long the token is valid, such as P90D; a year if nothing is given.")
     private String ttl = "P365D";
@@ -52,9 +64,13 @@ final class AppCommand implements Callable<String> {
             throw new Refused("There is no folder " + target.getParent() + ". Make it, or name another with --file=….");
         }
         String application = AccessCommand.path(namespace) + "/applications/" + AccessCommand.encode(name);
+        Set<String> allProfiles = withPresentProfiles();
         Map<String, Object> settings = new HashMap<>();
-        settings.put("profiles", profiles);
-        Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl));
+        settings.put("profiles", profiles == null ? null : allProfiles);
+        String notes = (allProfiles.isEmpty()
+                ? ""
+                : "\nIt reads the items of the profiles " + String.join(", ", allProfiles) + ".") + missingRights();
+        Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl, "secrets", secrets));
         token.put("renewableFor", renewableFor);
         try (InputStream _ = server.call("PUT", application, AccessCommand.JSON.writeValueAsString(settings));
                 InputStream answer = server.call("POST", application + "/tokens",
@@ -62,7 +78,7 @@ final class AppCommand implements Callable<String> {
             write(target, AccessCommand.JSON.readValue(answer.readAllBytes(), IssuedToken.class).secret());
         }
         return """
-                The token of %s is in %s. Keep it out of version control.
+                The token of %s is in %s. Keep it out of version control.%s
 
                 Add to pom.xml, with the BOMs of Roster and Spring Cloud (docs/start/quickstart.md has a whole pom):
 
@@ -82,8 +98,33 @@ final class AppCommand implements Callable<String> {
                 roster:
                   client:
                     addresses: %s%s
-                    token-file: %s""".formatted(name, target, name, server.address(),
+                    token-file: %s""".formatted(name, target, notes, name, server.address(),
                 namespace.equals("default") ? "" : "\n    namespace: " + namespace, target);
+    }
+
+    /** Running instances may use the present profiles, and the server replaces the list as a whole. */
+    private Set<String> withPresentProfiles() throws IOException, Refused {
+        Set<String> all = new LinkedHashSet<>();
+        AccessCommand
+                .all(server, AccessCommand.path(namespace) + "/applications", new TypeReference<Page<Application>>() {})
+                .stream().filter(present -> present.name().equals(name))
+                .forEach(present -> all.addAll(present.profiles()));
+        all.addAll(profiles == null ? List.of() : profiles);
+        return all;
+    }
+
+    /** Returns a warning for each right that another token of the application has, and the new one will lack. */
+    private String missingRights() throws IOException, Refused {
+        List<Token> others = AccessCommand.all(server, "/api/v1/tokens", new TypeReference<Page<Token>>() {}).stream()
+                .filter(token -> (namespace + ":" + name).equals(token.application())).toList();
+        StringBuilder warnings = new StringBuilder();
+        if (!secrets && others.stream().anyMatch(token -> token.secrets() || !token.secretNamespaces().isEmpty())) {
+            warnings.append(WARNING.formatted(name, "reads secrets", "does not", "--secrets"));
+        }
+        if (renewableFor == null && others.stream().anyMatch(token -> token.renewableUntil() != null)) {
+            warnings.append(WARNING.formatted(name, "can be renewed", "cannot", "--renewable-for=…"));
+        }
+        return warnings.toString();
     }
 
     /** Creates the file with owner-only permissions from the start. */

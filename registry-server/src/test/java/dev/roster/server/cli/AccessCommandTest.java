@@ -106,6 +106,38 @@ class AccessCommandTest extends ServerTest {
     }
 
     @Test
+    void makesATokenThatReadsSecretsAndWarnsWhenTheNextOneDoesNot() throws IOException {
+        send(json(asAdmin("/api/v1/namespaces/default/configs/cli-vault"), "PUT",
+                "{\"format\": \"yaml\", \"content\": \"password: '{secret}hunter2'\"}").header("If-None-Match", "*"));
+
+        assertThat(run("app", "cli-vault", "--secrets", "--renewable-for=P730D", "--file=" + directory.resolve("1")))
+                .isZero();
+        assertThat(said()).doesNotContain("Warning");
+        assertThat(run("app", "cli-vault", "--file=" + directory.resolve("2"))).isZero();
+
+        assertThat(said()).contains("another token of cli-vault reads secrets, and this one does not",
+                "again with --secrets", "again with --renewable-for");
+        assertThat(readVault("1")).contains("hunter2");
+        assertThat(readVault("2")).contains("{cipher}***");
+    }
+
+    private String readVault(String file) throws IOException {
+        return send(withToken(get("/api/v1/namespaces/default/configs/cli-vault"),
+                Files.readString(directory.resolve(file)).strip())).body();
+    }
+
+    @Test
+    void keepsTheProfilesOfAnApplicationWhenItAddsOthers() {
+        assertThat(run("app", "cli-stock", "--profiles=a,b", "--file=" + directory.resolve("1"))).isZero();
+        assertThat(run("app", "cli-stock", "--profiles=c,a", "--file=" + directory.resolve("2"))).isZero();
+        assertThat(run("app", "cli-stock", "--file=" + directory.resolve("3"))).isZero();
+
+        assertThat(said()).contains("It reads the items of the profiles a, b, c.");
+        assertThat(send(asAdmin("/api/v1/namespaces/default/applications")).body())
+                .containsPattern("\"cli-stock\",\\s*\"profiles\":\\s*\\[\"a\",\\s*\"b\",\\s*\"c\"]");
+    }
+
+    @Test
     void doesNotCutANameShortAtACharacterThatEndsAPath() {
         assertThat(run("members", "remove", "absent?x")).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("absent?x");
