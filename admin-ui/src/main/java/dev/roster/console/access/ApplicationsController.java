@@ -156,7 +156,7 @@ class ApplicationsController {
         return LIST;
     }
 
-    private static Optional<Application> find(Roster roster, String ns, String name) {
+    static Optional<Application> find(Roster roster, String ns, String name) {
         return AllPages.of(query -> roster.listApplications(ns, query)).filter(found -> found.name().equals(name))
                 .findFirst();
     }

@@ -1,8 +1,8 @@
 /**
  * Users, for admins, and tokens, for everybody.
  *
- * The secret of a new token passes through the session once, to the page after the redirect. Must not know: services,
- * configuration.
+ * The secret of a new token passes through the session once, to the page after the redirect. Of services and
+ * configuration it knows only the items that instances report as denied.
  */
 @NullMarked
 package dev.roster.console.access;

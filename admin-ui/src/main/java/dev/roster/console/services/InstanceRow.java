@@ -1,5 +1,6 @@
 package dev.roster.console.services;
 
+import dev.roster.api.config.DeniedItems;
 import dev.roster.api.registry.Check;
 import dev.roster.api.registry.CheckStatus;
 import dev.roster.api.registry.HostMaintenance;
@@ -61,6 +62,10 @@ public record InstanceRow(Instance instance) {
         instance.checks().stream().filter(check -> check.status() != CheckStatus.PASSING)
                 .max(Comparator.comparing(Check::status))
                 .ifPresent(check -> reasons.add(new Reason("", "", check.id(), check.output())));
+        List<String> denied = DeniedItems.in(instance.metadata());
+        if (!denied.isEmpty()) {
+            reasons.add(new Reason("denied.reason", String.join(", ", denied), null, ""));
+        }
         if (word != null && word.weight() != null) {
             reasons.add(
                     new Reason("act.why.weight", instance.weight(), null, word.status() == null ? word.reason() : ""));
@@ -100,7 +105,8 @@ public record InstanceRow(Instance instance) {
 
     /** Whether it is down or warns, and no operator has decided so. */
     boolean needsAttention() {
-        return (instance.status() == InstanceStatus.DOWN || instance.status() == InstanceStatus.WARNING)
+        return (instance.status() == InstanceStatus.DOWN || instance.status() == InstanceStatus.WARNING
+                || (instance.status() == InstanceStatus.UP && !DeniedItems.in(instance.metadata()).isEmpty()))
                 && instance.statusSource() != StatusSource.OVERRIDDEN;
     }
 

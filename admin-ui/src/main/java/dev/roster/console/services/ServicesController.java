@@ -11,7 +11,9 @@ import dev.roster.api.registry.WeightedInstance;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.access.DeniedAccess;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.Roster;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -51,7 +53,7 @@ class ServicesController {
 
     @GetMapping("/{service}")
     String service(@PathVariable String ns, @PathVariable String service, InstanceFilter filter,
-            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model,
+            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Roster roster, Model model,
             HttpServletResponse response) {
         offer(ns, service, rights, model);
         ServiceInstances found = Services.find(ns, service, api).orElse(null);
@@ -64,6 +66,7 @@ class ServicesController {
         ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
         model.addAttribute("found", found);
+        model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, roster));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));
         model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
         model.addAttribute("traffic", Traffic.of(found.instances(), protection.threshold()));
@@ -78,7 +81,7 @@ class ServicesController {
 
     @GetMapping("/{service}/instances/{id}")
     String instance(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Rights rights,
-            Api api, Model model, HttpServletResponse response) {
+            Api api, Roster roster, Model model, HttpServletResponse response) {
         offer(ns, service, rights, model);
         model.addAttribute("timeline", Timeline.of(history(ns, service, api), change -> change.id().equals(id)));
         Instance instance = Services.findInstance(ns, service, id, api).orElse(null);
@@ -95,6 +98,7 @@ class ServicesController {
             model.addAttribute("config", ServiceItems.ofInstance(ns, service, id, rights, api));
         }
         model.addAttribute("row", new InstanceRow(instance));
+        model.addAttribute("denied", DeniedAccess.of(ns, service, List.of(instance), rights, roster));
         model.addAttribute("metadata", new TreeMap<>(instance.metadata()));
         model.addAttribute("share", own.map(each -> sum == 0 ? 1.0 / called.size() : each.weight() / sum).orElse(0.0));
         model.addAttribute("warming", own.filter(WeightedInstance::slowStart).isPresent());

@@ -72,7 +72,9 @@ final class HealthEvaluator {
                 case STARTING -> Kind.STARTING;
                 case DRAINING -> Kind.DRAINING;
                 case OUT_OF_SERVICE -> Kind.OUT_OF_SERVICE;
-                case UP -> hasOtherWeight(instance) ? Kind.OVERRIDDEN : null;
+                case UP -> ConfigDenial.of(instance).isPresent()
+                        ? Kind.WARNING
+                        : hasOtherWeight(instance) ? Kind.OVERRIDDEN : null;
             };
         };
     }
@@ -97,7 +99,7 @@ final class HealthEvaluator {
         Map<Reason, Integer> reasons = new HashMap<>();
         Reason most = reason(concerned.getFirst());
         for (RegisteredInstance instance : concerned) {
-            Reason reason = reason(instance);
+            Reason reason = ConfigDenial.of(instance).orElseGet(() -> reason(instance));
             if (reasons.merge(reason, 1, Integer::sum) > reasons.getOrDefault(most, 0)) {
                 most = reason;
             }

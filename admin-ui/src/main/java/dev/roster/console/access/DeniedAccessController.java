@@ -1,0 +1,60 @@
+package dev.roster.console.access;
+
+import dev.roster.api.config.DeniedItems;
+import dev.roster.api.security.Grant;
+import dev.roster.api.security.Role;
+import dev.roster.console.access.DeniedAccess.Item;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.gateway.Roster;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.session.Rights;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Gives the grants that {@link DeniedAccess} has offered. */
+@Controller
+class DeniedAccessController {
+    private static final String SERVICE = "redirect:/console/ns/{ns}/services/{application}";
+
+    /** Grants the items that the page has shown, not those that instances report by now. */
+    @PostMapping("/console/ns/{ns}/applications/{application}/denied-items")
+    String grant(@PathVariable String ns, @PathVariable String application, @RequestParam String items, Rights rights,
+            Roster roster, RedirectAttributes redirect) {
+        rights.require(Role.ADMIN, ns);
+        Map<String, List<Item>> byNamespace = DeniedItems.in(Map.of(DeniedItems.METADATA, items)).stream()
+                .map(text -> Item.parse(text, ns)).collect(Collectors.groupingBy(Item::namespace));
+        if (byNamespace.isEmpty()) {
+            Flash.problem(redirect, "denied.nothing");
+            return SERVICE;
+        }
+        byNamespace.keySet().forEach(namespace -> rights.require(Role.ADMIN, namespace));
+        try {
+            byNamespace.forEach(
+                    (namespace, wanted) -> add(roster, namespace, "application:" + ns + ":" + application, wanted));
+            Flash.done(redirect, "denied.done", application);
+        } catch (RefusedException e) {
+            if (!e.is("conflict") && !e.is("holder-not-found")) {
+                throw e;
+            }
+            Flash.problem(redirect, "access.overtaken");
+        }
+        return SERVICE;
+    }
+
+    private static void add(Roster roster, String namespace, String holder, List<Item> items) {
+        Held present = Held.find(roster, namespace, holder);
+        List<Grant> grants = present.grants();
+        for (Item item : items) {
+            grants = new Held(grants, present.revision()).with(item.grant());
+        }
+        if (!grants.equals(present.grants())) {
+            roster.putGrants(namespace, holder, grants, present.revision());
+        }
+    }
+}
