@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.raft.MembershipChange.AddLearner;
@@ -316,7 +317,10 @@ class MembershipTest {
                 .findFirst().orElse(null), leader -> leader != null);
     }
 
-    /** Makes a change, again while the leader is new or busy with another: so it asks operators to do. */
+    /**
+     * Makes a change, and repeats it where operators are told to: during an election, while another change is pending,
+     * and while the leader has not yet received a learner's acknowledgement.
+     */
     private void change(String by, MembershipChange change) throws Exception {
         await(change + " has its turn").atMost(LONG).until(() -> hasBeenMade(by, change));
     }
@@ -326,7 +330,9 @@ class MembershipTest {
             members.get(by).change(change).get(20, TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof MembershipRefusedException refused && refused.reason() == Reason.BUSY) {
+            if (e.getCause() instanceof MembershipRefusedException refused
+                    ? refused.reason() == Reason.BUSY || refused.reason() == Reason.NOT_CAUGHT_UP
+                    : e.getCause() instanceof StoreUnavailableException) {
                 return false;
             }
             throw e;
