@@ -2677,6 +2677,10 @@ paths:
           description: What names of properties must begin with
           schema: {type: string, maxLength: 200}
         - $ref: '#/components/parameters/instance'
+        - name: registryId
+          in: query
+          description: The id in the registry of that instance, if it is another; a step of a gray release may name either
+          schema: {type: string}
         - $ref: '#/components/parameters/clientAddress'
         - $ref: '#/components/parameters/label'
         - $ref: '#/components/parameters/secrets'

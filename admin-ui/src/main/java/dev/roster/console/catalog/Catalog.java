@@ -9,6 +9,7 @@ import dev.roster.api.config.ConfigSchema;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterRejectedException;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -106,8 +108,23 @@ record Catalog(Api api, String namespace) {
      * @param prefix what the names of properties begin with, possibly empty
      */
     EffectiveConfig effective(Target target, String instance, String prefix) {
-        return api.ask(about(target, "/effective-config").query("prefix", prefix)
-                .query("instance", instance.isEmpty() ? null : instance), EffectiveConfig.class);
+        ApiCall call = about(target, "/effective-config").query("prefix", prefix);
+        if (instance.isEmpty()) {
+            return api.ask(call, EffectiveConfig.class);
+        }
+        // A gray release may name an instance by either of its ids.
+        return api.ask(findClient(target, instance)
+                .map(client -> call.query("instance", client.client()).query("registryId", client.instance()))
+                .orElseGet(() -> call.query("instance", instance)), EffectiveConfig.class);
+    }
+
+    private Optional<ItemClient> findClient(Target target, String id) {
+        return Stream.of(target.application(), "application")
+                .flatMap(item -> ifVisible(() -> clients(item, id, null)).stream())
+                .flatMap(found -> found.named().stream())
+                .filter(client -> target.application().equals(client.application())
+                        && (id.equals(client.instance()) || id.equals(client.client())))
+                .findFirst();
     }
 
     ConfigComparison compare(Target target, String otherNamespace, Target other) {

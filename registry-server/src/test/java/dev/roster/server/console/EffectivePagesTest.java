@@ -45,6 +45,20 @@ class EffectivePagesTest extends CatalogTest {
     }
 
     @Test
+    void findsTheGrayVersionOfAnInstanceByEitherOfItsIds() {
+        publish("orders", "a: 1\n");
+        tryAfter(1, "a: 2");
+        call("PUT", "/config-reports/orders:vm:8080", """
+                {"application":"orders","service":"orders","instance":"orders-0",
+                 "items":[{"name":"orders","fetchedVersion":2,"appliedVersion":2}]}""");
+
+        for (String id : List.of("orders-0", "orders:vm:8080")) {
+            open("/effective?application=orders&instance=" + id);
+            assertThat(textOf("#properties tbody")).as(id).isEqualTo("a 2 gray orders:1");
+        }
+    }
+
+    @Test
     void tellsWhatOnlyTheApplicationKnows() {
         publish("orders", "url: jdbc:${HOST}\n---\nspring.config.activate.on-cloud-platform: kubernetes\na: 1\n");
         register("orders", "orders-1", ",\"metadata\":{\"spring-boot.version\":\"3.5.1\"}");

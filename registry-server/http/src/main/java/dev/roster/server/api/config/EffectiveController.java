@@ -54,12 +54,13 @@ final class EffectiveController {
             @RequestParam String application, @RequestParam(defaultValue = "") String profiles,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam(required = false) @Nullable String instance,
+            @RequestParam(required = false) @Nullable String registryId,
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
             @RequestParam(required = false) @Nullable String secrets, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         Target target = new Target(new NamespaceName(namespace), application, profiles(profiles),
-                ClientParameters.read("", instance, address, labels));
+                ClientParameters.read("", instance, address, labels).withSubscriber(registryId));
         if (prefix.length() > MAX_PREFIX_CHARACTERS) {
             throw ProblemException.invalidArgument("prefix", prefix,
                     "at most " + MAX_PREFIX_CHARACTERS + " characters");
