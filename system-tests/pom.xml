@@ -98,6 +98,19 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>applications-kotlin</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>applications-4.2</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

@@ -14,6 +14,7 @@
     <modules>
         <module>boot-3.5</module>
         <module>boot-4.2</module>
+        <module>kotlin</module>
     </modules>
 
     <properties>
