@@ -37,7 +37,7 @@ final class Newcomer implements AutoCloseable {
     }
 
     void follow(String page) throws Exception {
-        Matcher block = BLOCK.matcher(Files.readString(workspace.folder().resolve("roster").resolve(page)));
+        Matcher block = blocks(page);
         while (block.find()) {
             String text = block.group(2);
             if (block.group(1).equals("sh")) {
@@ -45,12 +45,29 @@ final class Newcomer implements AutoCloseable {
                     run(command.group(1), command.group(2) == null ? "" : command.group(2));
                 }
             } else {
-                Path file = workspace.folder().resolve(text.split("\\s+")[1]);
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, withFreePorts(text));
+                save(text);
             }
         }
         assertThat(started).as("commands of " + page).isNotEmpty();
+    }
+
+    /** Saves the files of a page that are in one of these languages, and runs none of its commands. */
+    void saveFiles(String page, String... languages) throws IOException {
+        for (Matcher block = blocks(page); block.find();) {
+            if (List.of(languages).contains(block.group(1))) {
+                save(block.group(2));
+            }
+        }
+    }
+
+    private Matcher blocks(String page) throws IOException {
+        return BLOCK.matcher(Files.readString(workspace.folder().resolve("roster").resolve(page)));
+    }
+
+    private void save(String text) throws IOException {
+        Path file = workspace.folder().resolve(text.split("\\s+")[1]);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, withFreePorts(text));
     }
 
     private void run(String documented, String expected) throws Exception {

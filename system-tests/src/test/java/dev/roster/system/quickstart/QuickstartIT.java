@@ -46,6 +46,15 @@ class QuickstartIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = Workspace.GRADLE, matches = ".+", disabledReason = "needs Gradle: docs/operating/tools.md")
+    void worksWithGradle() throws Exception {
+        try (Newcomer newcomer = new Newcomer(Workspace.prepare(folder))) {
+            newcomer.saveFiles("docs/start/quickstart.md", "java", "yaml");
+            newcomer.follow("docs/start/gradle.md");
+        }
+    }
+
+    @Test
     @EnabledIfSystemProperty(named = Workspace.LONG_WAY, matches = "true", disabledReason = "builds the packages a second time")
     void packagesWorkFromAFolder() throws Exception {
         try (Newcomer newcomer = new Newcomer(Workspace.prepare(folder))) {

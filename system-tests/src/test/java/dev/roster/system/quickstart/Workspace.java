@@ -2,6 +2,7 @@ package dev.roster.system.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 record Workspace(Path folder) {
     static final String LONG_WAY = "roster.quickstart.clone";
+    static final String GRADLE = "roster.gradle.home";
     private static final String COLD = "roster.quickstart.cold";
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern NOT_COPIED = Pattern
@@ -58,6 +60,13 @@ record Workspace(Path folder) {
         }
         if (Boolean.getBoolean(COLD)) {
             environment.put("MAVEN_USER_HOME", folder.resolve("maven").toString());
+        }
+        if (command.startsWith("gradle")) {
+            environment.put("PATH",
+                    Path.of(System.getProperty(GRADLE), "bin") + File.pathSeparator + System.getenv("PATH"));
+            environment.put("JAVA_HOME", System.getProperty("java.home"));
+            // A daemon would outlive the test.
+            environment.put("GRADLE_OPTS", "-Dorg.gradle.daemon=false -Dmaven.repo.local=" + localRepository());
         }
         environment.merge("MAVEN_ARGS", arguments, String::concat);
         return shell;

@@ -88,6 +88,7 @@ class KotlinIT {
     }
 
     private static void awaitPrices(Application pricing, String expected) {
-        await().atMost(Application.PATIENCE).untilAsserted(() -> assertThat(pricing.get("/prices")).isEqualTo(expected));
+        await().atMost(Application.PATIENCE)
+                .untilAsserted(() -> assertThat(pricing.get("/prices")).isEqualTo(expected));
     }
 }
