@@ -1609,7 +1609,7 @@ paths:
           example: orders
       responses:
         '200':
-          description: How much is known; `number` is 0 if nothing is
+          description: What is uploaded and what the application has supplied
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -1625,7 +1625,7 @@ paths:
     delete:
       operationId: removeConfigMetadata
       tags: [configuration]
-      summary: Check the items of an application no more
+      summary: Remove the uploaded metadata of an application
       description: Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1637,12 +1637,153 @@ paths:
           example: orders
       responses:
         '204':
-          description: Nothing is known any more
+          description: It is removed
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied:
+    post:
+      operationId: offerConfigMetadata
+      tags: [configuration]
+      summary: Supply the metadata manifest of a build
+      description: |
+        The starter calls this when the application is ready, and then sends the files that are missing. A manifest that adds nothing
+        causes no write and no audit entry. The last 5 builds are kept. Supplied metadata is kept apart from uploaded metadata, and only
+        warns unless an admin says otherwise. `conflict` means that a quota is used up. Role application on the service of that name,
+        and the right to read its item.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: application
+          in: path
+          required: true
+          description: Name of the application
+          schema: {type: string}
+          example: orders
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MetadataManifestRequest'}
+            example: {files: [5e55316047143f1f3c2cb1e685a359f4f86e710031219407eee573b3c87672ab], names: [invoice.footer]}
+      responses:
+        '200':
+          description: The files that the namespace lacks
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MissingMetadata'}
+              example: {files: [5e55316047143f1f3c2cb1e685a359f4f86e710031219407eee573b3c87672ab]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: removeSuppliedConfigMetadata
+      tags: [configuration]
+      summary: Remove the metadata that an application has supplied
+      description: |
+        The next instance that starts supplies it again. If it rejects documents, that ends too, which only an admin may do. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: application
+          in: path
+          required: true
+          description: Name of the application
+          schema: {type: string}
+          example: orders
+      responses:
+        '204':
+          description: It is removed
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/files:
+    post:
+      operationId: supplyConfigMetadataFile
+      tags: [configuration]
+      summary: Supply a metadata file
+      description: |
+        The body is a `spring-configuration-metadata.json` of at most 2 MiB. The server computes its SHA-256, which a manifest of the
+        application must name, and stores it once in the namespace. `conflict` means that a quota is used up. Role application on the
+        service of that name, and the right to read its item.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: application
+          in: path
+          required: true
+          description: Name of the application
+          schema: {type: string}
+          example: orders
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '204':
+          description: The namespace has the file
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/policy:
+    put:
+      operationId: setConfigMetadataPolicy
+      tags: [configuration]
+      summary: Set whether supplied metadata rejects documents
+      description: |
+        Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: application
+          in: path
+          required: true
+          description: Name of the application
+          schema: {type: string}
+          example: orders
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MetadataPolicyRequest'}
+            example: {refuse: false}
+      responses:
+        '204':
+          description: It is set
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -7974,9 +8115,55 @@ components:
       required: [application, number, properties, refuse]
       properties:
         application: {type: string}
-        number: {type: integer, format: int64, description: One more for each time that it was set; 0 if nothing is known}
-        properties: {type: integer, format: int32, description: How many properties}
-        refuse: {type: boolean, description: Whether documents with faults are refused}
+        number: {type: integer, format: int64, description: One more for each upload; 0 if no metadata is uploaded}
+        properties: {type: integer, format: int32, description: How many properties are uploaded}
+        refuse: {type: boolean, description: Whether documents that violate the uploaded metadata are rejected}
+        supplied: {$ref: '#/components/schemas/SuppliedMetadata'}
+    SuppliedMetadata:
+      type: object
+      required: [refuse, builds]
+      properties:
+        refuse: {type: boolean, description: Whether documents that violate what the application has supplied are rejected}
+        builds:
+          type: array
+          description: The latest builds that differ in their metadata, newest first
+          items: {$ref: '#/components/schemas/MetadataBuild'}
+    MetadataBuild:
+      type: object
+      required: [suppliedAt, suppliedBy, files, missingFiles, properties, names, bytes]
+      properties:
+        suppliedAt: {type: string, format: date-time, description: When it was first supplied}
+        suppliedBy: {type: string, description: The caller that supplied it}
+        files: {type: integer, format: int32, description: How many metadata files the build has}
+        missingFiles: {type: integer, format: int32, description: How many of them the server does not have}
+        properties: {type: integer, format: int32, description: How many properties the stored files describe; one in two files counts twice}
+        names: {type: integer, format: int32, description: How many further names the build reads}
+        bytes: {type: integer, format: int64, description: The stored size of its names and files; files are shared within the namespace}
+    MetadataManifestRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        files:
+          type: array
+          description: The SHA-256 of each metadata file in lower-case hexadecimal, 1 to 200; required
+          items: {type: string}
+        names:
+          type: array
+          description: Further properties that the build reads, 131,072 characters in all; `a.b.*` stands for `a.b` and all below it
+          items: {type: string, maxLength: 255}
+    MissingMetadata:
+      type: object
+      required: [files]
+      properties:
+        files:
+          type: array
+          description: The hashes of the files to send
+          items: {type: string}
+    MetadataPolicyRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        refuse: {type: boolean, description: Whether documents that violate the supplied metadata are rejected; required}
     ConfigSchemaRequest:
       type: object
       additionalProperties: false

@@ -138,6 +138,18 @@ public interface ConfigOperations {
         throw new UnsupportedOperationException("reviews are not supported by " + getClass().getName());
     }
 
+    /**
+     * Supplies the property metadata of a build, against which the application's items are validated. Only the files
+     * that the server lacks are sent, and nothing is written if nothing is new.
+     *
+     * @param application the name of the caller's own service and item
+     * @throws RosterRejectedException with {@code invalid-argument}, with {@code conflict} if a quota is used up, or with
+     *     status 404 by a server before 0.2.0
+     */
+    default void supplyMetadata(String application, PropertyMetadata metadata) {
+        throw new UnsupportedOperationException("metadata is not supported by " + getClass().getName());
+    }
+
     /** Tells how far the current version of an item has come in the applications that follow it. */
     ConfigAdoption adoption(String name);
 

@@ -54,6 +54,11 @@ record HttpConfigs(Session session) implements ConfigOperations {
     }
 
     @Override
+    public void supplyMetadata(String application, PropertyMetadata metadata) {
+        MetadataUpload.send(session, application, metadata);
+    }
+
+    @Override
     public EffectiveConfig effective(String application, List<String> profiles, String prefix) {
         return session
                 .ask(Call.read(session.inNamespace().literal("/effective-config").query("application", application)

@@ -1,6 +1,7 @@
 package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigMetadata;
+import dev.roster.api.config.MetadataPolicyRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -58,6 +59,21 @@ class MetadataController {
     String remove(@PathVariable String ns, @PathVariable String item, Api api, RedirectAttributes redirect) {
         api.tell(ApiCall.delete(API_PATH, ns, item));
         Flash.done(redirect, "config.metadata.removed", item);
+        return BACK;
+    }
+
+    @PostMapping("/policy")
+    String setPolicy(@PathVariable String ns, @PathVariable String item,
+            @RequestParam(defaultValue = "false") boolean refuse, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.put(API_PATH + "/supplied/policy", ns, item).body(new MetadataPolicyRequest(refuse)));
+        Flash.done(redirect, refuse ? "config.metadata.refuses" : "config.metadata.warns");
+        return BACK;
+    }
+
+    @PostMapping("/remove-supplied")
+    String removeSupplied(@PathVariable String ns, @PathVariable String item, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.delete(API_PATH + "/supplied", ns, item));
+        Flash.done(redirect, "config.metadata.supplied.removed", item);
         return BACK;
     }
 }

@@ -1,11 +1,21 @@
 package dev.roster.api.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What is known of the properties of an application.
  *
  * @param application its name
- * @param number one more for each time that it was set; 0 if nothing is known
- * @param properties how many properties
- * @param refuse whether documents with faults are refused
+ * @param number one more for each upload; 0 if no metadata is uploaded
+ * @param properties how many properties are uploaded
+ * @param refuse whether documents that violate the uploaded metadata are rejected
+ * @param supplied what the application itself has supplied; null from a server that does not accept that
  */
-public record ConfigMetadata(String application, long number, int properties, boolean refuse) {}
+public record ConfigMetadata(String application, long number, int properties, boolean refuse,
+        @Nullable SuppliedMetadata supplied) {
+
+    /** Creates one without supplied metadata. */
+    public ConfigMetadata(String application, long number, int properties, boolean refuse) {
+        this(application, number, properties, refuse, null);
+    }
+}

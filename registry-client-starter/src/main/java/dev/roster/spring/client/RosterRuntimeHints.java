@@ -73,6 +73,10 @@ import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.api.config.LabelCount;
 import dev.roster.api.config.MasterKeyRotation;
+import dev.roster.api.config.MetadataBuild;
+import dev.roster.api.config.MetadataManifestRequest;
+import dev.roster.api.config.MetadataPolicyRequest;
+import dev.roster.api.config.MissingMetadata;
 import dev.roster.api.config.PendingClient;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.api.config.PropertyReport;
@@ -86,6 +90,7 @@ import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.config.SecretKey;
 import dev.roster.api.config.SecretKeys;
 import dev.roster.api.config.SecretRotation;
+import dev.roster.api.config.SuppliedMetadata;
 import dev.roster.api.config.UndeleteRequest;
 import dev.roster.api.coordination.ArrivalRequest;
 import dev.roster.api.coordination.Barrier;
@@ -206,7 +211,9 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ConfigDifference.class, ConfigFinding.class, ConfigHint.class, ConfigHistoryPolicy.class,
             ConfigHistoryPolicyRequest.class,
             ConfigHit.class, ConfigImportItem.class, ConfigImportReport.class, ConfigImportRun.class, ConfigItem.class,
-            ConfigMetadata.class, ConfigSchema.class, ConfigSchemaRequest.class, ConfigSummary.class,
+            ConfigMetadata.class, SuppliedMetadata.class, MetadataBuild.class, MetadataManifestRequest.class,
+            MetadataPolicyRequest.class, MissingMetadata.class,
+            ConfigSchema.class, ConfigSchemaRequest.class, ConfigSummary.class,
             ConfigVersion.class, DeliveryReportRequest.class,
             DraftRequest.class, EffectiveConfig.class, EffectiveDocument.class, EffectiveItem.class,
             EffectiveProperty.class, EmergencyPublication.class,

@@ -15,6 +15,7 @@ import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ScheduledPublications;
 import dev.roster.server.config.check.ApplicationMetadatas;
 import dev.roster.server.config.check.ItemSchemas;
+import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
@@ -46,6 +47,11 @@ class ConfigCenterConfiguration {
     ConfigReleases configReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
             Upstream upstream) {
         return new ConfigReleases(store, clock, meters, vault, upstream);
+    }
+
+    @Bean
+    MetadataSupply metadataSupply(Store store, InstantSource clock) {
+        return new MetadataSupply(store, clock);
     }
 
     @Bean

@@ -2,6 +2,11 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +78,35 @@ class ItemDetailsPagesTest extends CatalogTest {
                 .isEqualTo("Roster knows 2 properties of this application. Versions with faults are refused.");
 
         browser.press(browser.button("Remove metadata"), Map.of());
+        assertThat(textOf(".verdict")).startsWith("Roster does not know");
+    }
+
+    @Test
+    void showsSuppliedMetadataAsPlainTextAndLetsAnAdminMakeItReject() throws NoSuchAlgorithmException {
+        String file = "{\"properties\":[{\"name\":\"orders.old\",\"deprecation\":{\"replacement\":\"<b>new</b>\"}}]}";
+        String hash = HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(file.getBytes(StandardCharsets.UTF_8)));
+        call("POST", "/config-metadata/orders/supplied", "{\"files\":[\"" + hash + "\"],\"names\":[\"a.b\"]}");
+        open("/configs/orders/metadata");
+        assertThat(textOf("#supplied .status")).isEqualTo("1 file is missing");
+
+        send(here("/config-metadata/orders/supplied/files").header("Content-Type", "application/octet-stream")
+                .POST(BodyPublishers.ofString(file)));
+        open("/editor?item=orders");
+        browser.press(browser.button("Check and compare"), Map.of("content", "orders.old: 1\norders.odl: 1\n"));
+        assertThat(textOf("#findings")).contains("orders.old is deprecated → <b>new</b>",
+                "orders.odl is unknown → perhaps orders.old");
+
+        open("/configs/orders");
+        browser.click("1 property");
+        assertThat(textOf(".verdict")).isEqualTo(
+                "The application has supplied 1 property. Faults are pointed out, and can still be published.");
+        assertThat(textOf("#supplied td")).isEqualTo("1 property in 1 file, and 1 name from code and placeholders");
+        browser.press(browser.button("Refuse versions with faults"), Map.of());
+        assertThat(textOf(".verdict")).endsWith("Versions with faults are refused.");
+        browser.press(browser.button("Only warn"), Map.of());
+        assertThat(textOf(".verdict")).endsWith("can still be published.");
+        browser.press(browser.button("Remove supplied metadata"), Map.of());
         assertThat(textOf(".verdict")).startsWith("Roster does not know");
     }
 }

@@ -10,14 +10,20 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Validates documents without publishing them. Thread-safe. */
 public final class ConfigChecks {
+    private static final String SHARED = "application";
+    private static final int MAX_RELATED_ITEMS = 100;
+    private static final int MAX_RELATED_CHARACTERS = 4 * 1024 * 1024;
+
     private final Store store;
     private final SecretVault vault;
 
@@ -29,6 +35,34 @@ public final class ConfigChecks {
     public ConfigChecks(Store store, SecretVault vault) {
         this.store = store;
         this.vault = vault;
+    }
+
+    /** Returns the checks of a view that skip encrypted secrets. */
+    public static DocumentChecks of(ReadView view) {
+        return of(view, TokenReader.NONE);
+    }
+
+    static DocumentChecks of(ReadView view, TokenReader tokens) {
+        return new DocumentChecks(view, tokens,
+                (namespace, application, item) -> loadedWith(view, namespace, application, item));
+    }
+
+    private static List<String> loadedWith(ReadView view, NamespaceName namespace, String application, String item) {
+        ConfigView configs = new ConfigView(view);
+        List<String> contents = new ArrayList<>();
+        int characters = 0;
+        for (String base : List.of(application, SHARED)) {
+            for (KeyValue head : view.read(ConfigKeys.heads(namespace, base), MAX_RELATED_ITEMS).keys()) {
+                ItemKey key = ConfigKeys.readHead(head.key());
+                String name = key.name().value();
+                if (characters < MAX_RELATED_CHARACTERS && !name.equals(item)
+                        && (name.equals(base) || name.startsWith(base + "-"))) {
+                    contents.add(configs.getRelease(key).content());
+                    characters += contents.getLast().length();
+                }
+            }
+        }
+        return contents;
     }
 
     /** Returns a reader that decrypts secrets for validation, only in namespaces where the caller may read them. */
@@ -61,7 +95,7 @@ public final class ConfigChecks {
     public Result check(Caller caller, ItemKey item, Publication document) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
-        DocumentChecks checks = new DocumentChecks(view, tokens(vault, caller::readsSecrets));
+        DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets));
         String name = item.name().value();
         return new Result(
                 checks.firstFault(item.namespace(), name, document.format(), document.content()).isEmpty(),

@@ -133,7 +133,7 @@ public final class ConfigReleases {
         ReadView view = store.view();
         return view.find(GitMark.of(item.namespace())).isEmpty()
                 && NamespaceQuota.of(view, item.namespace()).items() == NamespaceQuota.NONE
-                && !new DocumentChecks(view).hasRulesFor(item.namespace(), item.name().value());
+                && !ConfigChecks.of(view).hasRulesFor(item.namespace(), item.name().value());
     }
 
     /**
@@ -292,7 +292,7 @@ public final class ConfigReleases {
         Instant now = clock.instant();
         // A caller who may not read secrets must not be able to probe them through schema validation.
         Optional<Caller> caller = AuditContext.current().map(AuditContext.Act::caller);
-        DocumentChecks checks = new DocumentChecks(view, ConfigChecks.tokens(vault,
+        DocumentChecks checks = ConfigChecks.of(view, ConfigChecks.tokens(vault,
                 namespace -> caller.filter(one -> one.readsSecrets(namespace)).isPresent()));
         plan.changes().forEach(change -> check(checks, change));
         List<ChangeDecision> decisions = plan.changes().stream()

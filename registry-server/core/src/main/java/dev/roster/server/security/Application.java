@@ -1,7 +1,9 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,11 @@ public record Application(ApplicationName name, List<String> profiles, String cr
                         "1 to 63 letters, digits, dots, hyphens and underscores");
             }
         }
+    }
+
+    /** Returns whether a namespace has an application identity of this name, which may be any text. */
+    public static boolean exists(ReadView view, NamespaceName namespace, String name) {
+        return view.find(StoredApplication.key(namespace, name)).isPresent();
     }
 
     /**

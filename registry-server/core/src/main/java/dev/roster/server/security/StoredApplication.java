@@ -28,7 +28,11 @@ record StoredApplication(Application application, Revision created, Revision mod
     }
 
     static Key key(ApplicationName name) {
-        return Key.of(PREFIX + name);
+        return key(name.namespace(), name.name());
+    }
+
+    static Key key(NamespaceName namespace, String name) {
+        return Key.of(PREFIX + namespace + ':' + name);
     }
 
     static Optional<StoredApplication> find(ReadView view, ApplicationName name) {

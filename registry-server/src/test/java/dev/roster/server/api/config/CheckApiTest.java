@@ -1,7 +1,9 @@
 package dev.roster.server.api.config;
 
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.Problem;
 import dev.roster.api.config.ConfigCheck;
@@ -10,13 +12,24 @@ import dev.roster.api.config.ConfigFinding;
 import dev.roster.api.config.ConfigHistoryPolicy;
 import dev.roster.api.config.ConfigMetadata;
 import dev.roster.api.config.ConfigSchema;
+import dev.roster.api.config.MetadataBuild;
+import dev.roster.api.config.SuppliedMetadata;
+import dev.roster.api.security.IssuedToken;
+import dev.roster.client.Credentials;
+import dev.roster.client.PropertyMetadata;
+import dev.roster.client.RosterClient;
 import dev.roster.server.ServerTest;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class CheckApiTest extends ServerTest {
     private static final String BASE = "/api/v1/namespaces/";
@@ -50,7 +63,7 @@ class CheckApiTest extends ServerTest {
     @Test
     void checksAgainstWhatTheApplicationSays() {
         ConfigMetadata known = read(set("check-1/config-metadata/orders", METADATA), ConfigMetadata.class);
-        assertThat(known).isEqualTo(new ConfigMetadata("orders", 1, 1, false));
+        assertThat(known).isEqualTo(new ConfigMetadata("orders", 1, 1, false, new SuppliedMetadata(false, List.of())));
 
         ConfigCheck check = read(send(json(asAdmin(BASE + "check-1/configs/orders-test/check"), "POST", WRONG)),
                 ConfigCheck.class);
@@ -66,6 +79,36 @@ class CheckApiTest extends ServerTest {
                 .isZero();
         assertThat(send(put("check-1/configs/orders", WRONG)).statusCode()).isEqualTo(201);
         assertProblem(set("check-1/config-metadata/orders", "[]"), 400, "invalid-argument");
+    }
+
+    @Test
+    void takesOnlyItsOwnMetadataFromAnApplicationAndAuditsOnlyWhatIsNew() {
+        send(put("check-4/applications/orders", "{}"));
+        String token = read(send(json(asAdmin(BASE + "check-4/applications/orders/tokens"), "POST",
+                "{\"description\":\"test\"}")), IssuedToken.class).secret();
+        PropertyMetadata metadata = new PropertyMetadata(
+                List.of(METADATA.getBytes(StandardCharsets.UTF_8)), Map.of("orders.size", "java.lang.Integer"),
+                Set.of("a.b"));
+        try (RosterClient client = RosterClient.builder().address("http://127.0.0.1:" + port())
+                .namespace("check-4").credentials(new Credentials.Token(token)).build()) {
+            client.configs().supplyMetadata("orders", metadata);
+            client.configs().supplyMetadata("orders", metadata);
+
+            assertThatThrownBy(() -> client.configs().supplyMetadata("stock", metadata)).hasMessageContaining("(403)");
+            assertThatThrownBy(() -> client.configs().supplyMetadata("orders-default", metadata))
+                    .hasMessageContaining("(403)");
+        }
+
+        ConfigMetadata known = read(send(asAdmin(BASE + "check-4/config-metadata/orders")), ConfigMetadata.class);
+        assertThat(known.number()).isZero();
+        assertThat(known.supplied().builds()).extracting(MetadataBuild::suppliedBy, MetadataBuild::files,
+                MetadataBuild::missingFiles, MetadataBuild::properties, MetadataBuild::names)
+                .containsExactly(tuple("check-4:orders", 2, 0, 2, 1));
+        await().untilAsserted(() -> assertThat(
+                read(send(asAdmin("/api/v1/audit?action=config.supply-metadata&namespace=check-4")), JsonNode.class)
+                        .get("items"))
+                .as("one manifest and two files").hasSize(3));
+        assertProblem(send(put("check-4/config-metadata/orders/supplied/policy", "{}")), 400, "invalid-argument");
     }
 
     @Test

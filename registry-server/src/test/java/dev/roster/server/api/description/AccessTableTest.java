@@ -45,6 +45,7 @@ class AccessTableTest extends ServerTest {
             GET /api/v1/config-imports/{id} | id=run-CALLER
             POST /api/v1/namespaces/{namespace}/config-copies | | {"from":"access-source","conflict":"skip"}
             POST /api/v1/namespaces/{namespace}/config-metadata/{application} | | {"properties":[{"name":"a"}]}
+            POST /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/files | | {"properties":[{"name":"a"}]}
             PUT /api/v1/namespaces/{namespace}/configs/{item}/schema | item=checked If-Match=*
             GET /api/v1/config-search | text=Hello
             GET /api/v1/namespaces/{namespace}/configs/{item}/gray-releases/{version} | item=gray version=2

@@ -3,6 +3,7 @@ package dev.roster.server.config.changeset;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -14,7 +15,6 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundEx
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
-import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
@@ -204,7 +204,7 @@ public final class ChangeSets {
     /** Adds a draft, attributed to the user who last updated the change set. */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
         if (change instanceof ItemChange.Publish publish) {
-            publish.publication().requireAllowed(change.item(), new DocumentChecks(view));
+            publish.publication().requireAllowed(change.item(), ConfigChecks.of(view));
         }
         SecretVault.Sealed sealed = sealed(view, change);
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());

@@ -1,8 +1,6 @@
 package dev.roster.server.config.check;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.argument.NearestName;
-import dev.roster.server.config.check.CheckFinding.Kind;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
@@ -12,20 +10,17 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application's property metadata: its {@code META-INF/spring-configuration-metadata.json} and those of its
+ * An application's uploaded property metadata: its {@code META-INF/spring-configuration-metadata.json} and those of its
  * libraries (Spring Boot reference, "Configuration Metadata").
  *
  * @param refuses whether violations reject a document or are only reported
@@ -37,10 +32,9 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
     /** Maximum properties per application: several times those of an application with every starter. */
     static final int MAX_PROPERTIES = 20_000;
 
-    private static final int VERSION = 1;
+    static final ApplicationMetadata NONE = new ApplicationMetadata(false, 0, Map.of());
 
-    /** Maximum findings per document that get a name suggestion, since each one scans all known names. */
-    private static final int MAX_GUESSES = 100;
+    private static final int VERSION = 1;
 
     private static final String PROPERTIES = "properties[";
 
@@ -102,81 +96,9 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
         return all;
     }
 
-    /** Validates a document of the application. Findings are in document order. */
-    List<CheckFinding> check(DocumentFormat format, String content) {
-        if (format != DocumentFormat.YAML && format != DocumentFormat.PROPERTIES && format != DocumentFormat.JSON) {
-            return List.of();
-        }
-        Set<String> roots = new HashSet<>();
-        Set<String> above = new HashSet<>();
-        for (String name : properties.keySet()) {
-            roots.add(PropertyName.root(name));
-            for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
-                above.add(name.substring(0, dot));
-            }
-        }
-        List<CheckFinding> findings = new ArrayList<>();
-        for (DocumentProperty property : DocumentProperties.read(format, content).properties()) {
-            boolean emptyGroup = property.value().isEmpty() && above.contains(PropertyName.uniform(property.path()));
-            if (!emptyGroup) {
-                check(property, roots, findings);
-            }
-        }
-        return findings;
-    }
-
-    private void check(DocumentProperty property, Set<String> roots, List<CheckFinding> findings) {
-        String name = PropertyName.uniform(property.path());
-        CheckedProperty known = properties.get(name);
-        if (known == null) {
-            if (roots.contains(PropertyName.root(name)) && !isPart(name)) {
-                findings.add(found(Kind.UNKNOWN, property, "is unknown",
-                        (findings.size() < MAX_GUESSES ? nearest(name) : Optional.<String>empty())
-                                .map(near -> "perhaps " + near).orElse("a property of the application")));
-            }
-            return;
-        }
-        String replacement = known.replacement();
-        String instead = replacement == null ? "no such property" : replacement;
-        if (known.removed()) {
-            findings.add(found(Kind.REMOVED, property, "is not read any more", instead));
-        } else if (known.deprecated()) {
-            findings.add(found(Kind.DEPRECATED, property, "is deprecated", instead));
-        }
-        String type = known.type();
-        boolean whole = !property.path().endsWith("]");
-        if (type != null && whole) {
-            ValueTypes.refusal(type, property.value())
-                    .ifPresent(
-                            expected -> findings.add(found(Kind.WRONG_TYPE, property, "has a wrong value", expected)));
-        }
-    }
-
-    private static CheckFinding found(Kind kind, DocumentProperty property, String problem, String expected) {
-        return new CheckFinding(kind, property.line(), property.column(), property.path(),
-                property.path() + " " + problem, expected);
-    }
-
-    /** Returns whether a name is below a property that allows arbitrary keys, such as a map. */
-    private boolean isPart(String name) {
-        for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
-            CheckedProperty above = properties.get(name.substring(0, dot));
-            if (above != null) {
-                return above.type() == null || ValueTypes.isOpen(Objects.requireNonNull(above.type()));
-            }
-        }
-        return false;
-    }
-
-    private Optional<String> nearest(String name) {
-        return NearestName.among(properties.keySet(), name)
-                .map(uniform -> Objects.requireNonNull(properties.get(uniform)).name());
-    }
-
     Value write() {
         ValueWriter writer = new ValueWriter(VERSION).flag(refuses).number(number).count(properties.size());
-        new TreeMap<>(properties).forEach((_, property) -> writer.text(property.name()).optionalText(property.type())
-                .flag(property.deprecated()).flag(property.removed()).optionalText(property.replacement()));
+        new TreeMap<>(properties).values().forEach(property -> property.write(writer));
         return writer.toValue();
     }
 
@@ -186,8 +108,7 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
         long number = reader.number("number");
         Map<String, CheckedProperty> properties = new LinkedHashMap<>();
         for (int left = reader.count("properties"); left > 0; left--) {
-            CheckedProperty property = new CheckedProperty(reader.text("name"), reader.optionalText("type"),
-                    reader.flag("deprecated"), reader.flag("removed"), reader.optionalText("replacement"));
+            CheckedProperty property = CheckedProperty.read(reader);
             properties.put(PropertyName.uniform(property.name()), property);
         }
         reader.end();
@@ -204,7 +125,17 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
      * @param replacement the property to use instead, null if none
      */
     record CheckedProperty(String name, @Nullable String type, boolean deprecated, boolean removed,
-            @Nullable String replacement) {}
+            @Nullable String replacement) {
+
+        void write(ValueWriter writer) {
+            writer.text(name).optionalText(type).flag(deprecated).flag(removed).optionalText(replacement);
+        }
+
+        static CheckedProperty read(ValueReader reader) {
+            return new CheckedProperty(reader.text("name"), reader.optionalText("type"), reader.flag("deprecated"),
+                    reader.flag("removed"), reader.optionalText("replacement"));
+        }
+    }
 
     /** Names of properties as Spring Boot compares them (reference, "Relaxed Binding"). */
     static final class PropertyName {
@@ -212,9 +143,10 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
 
         private PropertyName() {}
 
-        /** Normalizes a name: lower case, without hyphens, underscores and list indexes. */
+        /** Normalizes a name: lower case, no hyphens, underscores or list indexes, and map keys after dots. */
         static String uniform(String name) {
-            return INDEX.matcher(name).replaceAll("").replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
+            return INDEX.matcher(name).replaceAll("").replace(".[", ".").replace('[', '.').replace("]", "")
+                    .replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
         }
 
         /** Returns the first part of a name. */

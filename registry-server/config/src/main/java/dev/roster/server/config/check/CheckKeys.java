@@ -2,16 +2,39 @@ package dev.roster.server.config.check;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 
 /** The store keys of metadata and schemas; see the package documentation. */
 final class CheckKeys {
     private static final String METADATA = "config/metadata/";
     private static final String SCHEMA = "config/schema/";
+    private static final String SUPPLIED_PREFIX = "config/supplied/";
+
+    /** All supplied metadata. */
+    static final KeyRange SUPPLIED = KeyRange.prefix(SUPPLIED_PREFIX);
+
+    static final Key SUPPLY_GUARD = Key.of("config/supplied-guard");
 
     private CheckKeys() {}
 
     static Key metadata(NamespaceName namespace, String application) {
         return Key.of(METADATA + namespace + '/' + application);
+    }
+
+    static KeyRange supplied(NamespaceName namespace) {
+        return KeyRange.prefix(SUPPLIED_PREFIX + namespace + '/');
+    }
+
+    static KeyRange builds(NamespaceName namespace) {
+        return KeyRange.prefix(builds(namespace, ""));
+    }
+
+    static Key builds(NamespaceName namespace, String application) {
+        return Key.of(SUPPLIED_PREFIX + namespace + "/builds/" + application);
+    }
+
+    static Key file(NamespaceName namespace, String hash) {
+        return Key.of(SUPPLIED_PREFIX + namespace + "/files/" + hash);
     }
 
     static Key schema(NamespaceName namespace, String item) {

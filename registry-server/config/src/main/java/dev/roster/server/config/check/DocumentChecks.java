@@ -1,17 +1,17 @@
 package dev.roster.server.config.check;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.KnownProperties.Verdict;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.security.Application;
 import dev.roster.server.store.Key;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Validates documents against the item's schema and its application's property metadata in a store view. The items
@@ -21,30 +21,28 @@ public final class DocumentChecks {
 
     private final ReadView view;
     private final TokenReader tokens;
-    private final Map<Key, ApplicationMetadata> read = new HashMap<>();
+    private final ItemReader items;
+    private final Map<Key, ApplicationMetadata> uploads = new HashMap<>();
+    private final Map<Sources, KnownProperties> known = new HashMap<>();
 
-    /** Creates checks that skip encrypted secrets. */
-    public DocumentChecks(ReadView view) {
-        this(view, TokenReader.NONE);
-    }
+    /** The applications whose uploaded and supplied metadata apply to an item; empty for none. */
+    private record Sources(NamespaceName namespace, String uploaded, String supplied) {}
 
     /**
-     * Creates checks that also validate encrypted secrets.
+     * Creates checks.
      *
      * @param tokens decrypts secrets, if the caller may read them
      */
-    public DocumentChecks(ReadView view, TokenReader tokens) {
+    public DocumentChecks(ReadView view, TokenReader tokens, ItemReader items) {
         this.view = view;
         this.tokens = tokens;
+        this.items = items;
     }
 
     /** Returns all findings of a document: those of the schema first, each in the order of the document. */
     public List<CheckFinding> check(NamespaceName namespace, String item, DocumentFormat format, String content) {
         List<CheckFinding> findings = new ArrayList<>(schema(namespace, item, format, content));
-        ApplicationMetadata metadata = metadata(namespace, item);
-        if (metadata != null) {
-            findings.addAll(metadata.check(format, content));
-        }
+        metadata(sources(namespace, item), item, format, content).forEach(one -> findings.add(one.finding()));
         return findings;
     }
 
@@ -52,17 +50,20 @@ public final class DocumentChecks {
     public Optional<DocumentError> firstFault(NamespaceName namespace, String item, DocumentFormat format,
             String content) {
         List<CheckFinding> findings = new ArrayList<>(schema(namespace, item, format, content));
-        ApplicationMetadata metadata = metadata(namespace, item);
-        if (metadata != null && metadata.refuses()) {
-            findings.addAll(metadata.check(format, content));
+        Sources sources = sources(namespace, item);
+        if (supplied(sources).refuses() || uploaded(sources).refuses()) {
+            metadata(sources, item, format, content).stream().filter(Verdict::rejects)
+                    .forEach(one -> findings.add(one.finding()));
         }
         return findings.stream().filter(CheckFinding::isFault).findFirst()
                 .map(one -> new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
     }
 
-    /** Returns whether an item has a schema or belongs to an application with property metadata. */
+    /** Returns whether publishing an item may involve validation against a schema or property metadata. */
     public boolean hasRulesFor(NamespaceName namespace, String item) {
-        return view.find(CheckKeys.schema(namespace, item)).isPresent() || storedMetadata(namespace, item) != null;
+        Sources sources = sources(namespace, item);
+        return view.find(CheckKeys.schema(namespace, item)).isPresent() || !sources.uploaded.isEmpty()
+                || supplied(sources).refuses();
     }
 
     private List<CheckFinding> schema(NamespaceName namespace, String item, DocumentFormat format, String content) {
@@ -74,20 +75,51 @@ public final class DocumentChecks {
                         (path, token) -> tokens.read(namespace, item, path, token));
     }
 
-    private @Nullable ApplicationMetadata metadata(NamespaceName namespace, String item) {
-        KeyValue found = storedMetadata(namespace, item);
-        return found == null ? null : read.computeIfAbsent(found.key(), _ -> ApplicationMetadata.read(found.value()));
+    private List<Verdict> metadata(Sources sources, String item, DocumentFormat format, String content) {
+        String application = sources.supplied.isEmpty() ? sources.uploaded : sources.supplied;
+        if (application.isEmpty()) {
+            return List.of();
+        }
+        return known
+                .computeIfAbsent(sources,
+                        _ -> new KnownProperties(uploaded(sources), supplied(sources), view, sources.namespace))
+                .check(format, content, () -> items.loadedWith(sources.namespace, application, item));
     }
 
-    /** Looks up candidate names instead of scanning, so that the cost is independent of the number of applications. */
-    private @Nullable KeyValue storedMetadata(NamespaceName namespace, String item) {
+    private ApplicationMetadata uploaded(Sources sources) {
+        return uploads.computeIfAbsent(CheckKeys.metadata(sources.namespace, sources.uploaded), key -> view.find(key)
+                .map(found -> ApplicationMetadata.read(found.value())).orElse(ApplicationMetadata.NONE));
+    }
+
+    private SuppliedBuilds supplied(Sources sources) {
+        return SuppliedBuilds.of(view, sources.namespace, sources.supplied);
+    }
+
+    /**
+     * Looks up candidate names instead of scanning, so that the cost is independent of the number of applications.
+     * What {@code orders} supplies does not apply to {@code orders-api} if that is known to be an application too.
+     */
+    private Sources sources(NamespaceName namespace, String item) {
+        String supplied = "";
+        boolean ownerFound = false;
         for (String name = item; !name.isEmpty(); name = name.substring(0, Math.max(0, name.lastIndexOf('-')))) {
-            KeyValue found = view.find(CheckKeys.metadata(namespace, name)).orElse(null);
-            if (found != null) {
-                return found;
+            if (!ownerFound && view.find(CheckKeys.builds(namespace, name)).isPresent()) {
+                supplied = name;
             }
+            if (view.find(CheckKeys.metadata(namespace, name)).isPresent()) {
+                return new Sources(namespace, name, supplied);
+            }
+            ownerFound = ownerFound || !supplied.isEmpty() || Application.exists(view, namespace, name);
         }
-        return null;
+        return new Sources(namespace, "", supplied);
+    }
+
+    /** Reads the items whose placeholders may refer to the properties of a document. */
+    @FunctionalInterface
+    public interface ItemReader {
+
+        /** Returns the current content of the items that an application may load beside the given one. */
+        List<String> loadedWith(NamespaceName namespace, String application, String item);
     }
 
     /** Decrypts a secret, so that it can be validated as the application will see it. */

@@ -48,14 +48,12 @@ final class ValueTypes {
         return known.test.test(value) ? Optional.empty() : Optional.of(known.expected);
     }
 
-    /** Returns whether a property of this type may have arbitrary nested keys. */
+    /**
+     * Returns whether a property of this type may have nested keys that the metadata does not list: a map, a
+     * collection, or a class that the configuration processor has not looked into.
+     */
     static boolean isOpen(String type) {
-        return type.startsWith("java.util.Map") || type.startsWith("java.util.Properties") || isList(type);
-    }
-
-    private static boolean isList(String type) {
-        return type.startsWith("java.util.List") || type.startsWith("java.util.Set")
-                || type.startsWith("java.util.Collection") || type.endsWith("[]");
+        return !TYPES.containsKey(type) && !type.equals("java.lang.String");
     }
 
     private static Type whole(int bits) {

@@ -3,6 +3,7 @@ package dev.roster.server.config.git;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange;
@@ -67,7 +68,7 @@ final class CommitReader {
         this.branch = branch;
         this.items = new ConfigView(view);
         // A user with push access must not be able to probe encrypted secrets through schema validation.
-        this.checks = new DocumentChecks(view, (_, _, _, _) -> Optional.empty());
+        this.checks = ConfigChecks.of(view);
         this.before = TrackedFile.all(view, namespace);
     }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.KnownProperties.Verdict;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.fixture.LocalStore;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,8 +36,15 @@ class ApplicationMetadataTest {
     private final ApplicationMetadata metadata = new ApplicationMetadata(false, 1,
             ApplicationMetadata.merge(Map.of(), ApplicationMetadata.parse(JSON)));
 
+    private List<CheckFinding> check(DocumentFormat format, String content) {
+        try (LocalStore local = new LocalStore()) {
+            return new KnownProperties(metadata, SuppliedBuilds.NONE, local.store.view(), new NamespaceName("shop"))
+                    .check(format, content, List::of).stream().map(Verdict::finding).toList();
+        }
+    }
+
     private List<String> check(String yaml) {
-        return metadata.check(DocumentFormat.YAML, yaml).stream()
+        return check(DocumentFormat.YAML, yaml).stream()
                 .map(one -> one.line() + ":" + one.column() + " " + one.kind() + " " + one.path() + ", "
                         + one.expected())
                 .toList();
@@ -84,10 +94,10 @@ class ApplicationMetadataTest {
 
     @Test
     void looksAtPropertiesAndJsonToo() {
-        assertThat(metadata.check(DocumentFormat.PROPERTIES, "a=1\nserver.port = x\n")).singleElement()
+        assertThat(check(DocumentFormat.PROPERTIES, "a=1\nserver.port = x\n")).singleElement()
                 .satisfies(one -> assertThat(one.line()).isEqualTo(2));
-        assertThat(metadata.check(DocumentFormat.JSON, "{\n\"server\": {\"port\": \"x\"}}")).hasSize(1);
-        assertThat(metadata.check(DocumentFormat.TEXT, "server.port=x")).isEmpty();
+        assertThat(check(DocumentFormat.JSON, "{\n\"server\": {\"port\": \"x\"}}")).hasSize(1);
+        assertThat(check(DocumentFormat.TEXT, "server.port=x")).isEmpty();
     }
 
     @ParameterizedTest

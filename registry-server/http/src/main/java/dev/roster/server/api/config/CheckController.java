@@ -5,7 +5,9 @@ import dev.roster.api.config.ConfigFinding;
 import dev.roster.api.config.ConfigMetadata;
 import dev.roster.api.config.ConfigSchema;
 import dev.roster.api.config.ConfigSchemaRequest;
+import dev.roster.api.config.MetadataBuild;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.config.SuppliedMetadata;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChecks;
@@ -17,10 +19,12 @@ import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.CheckMismatchException;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.check.ItemSchemas.SchemaText;
+import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.ApplicationName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -30,6 +34,7 @@ import dev.roster.server.web.RequiresRole;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -50,13 +55,15 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}")
 final class CheckController {
     private final ApplicationMetadatas metadata;
+    private final MetadataSupply supply;
     private final ItemSchemas schemas;
     private final ConfigChecks checks;
     private final EffectiveConfigs effective;
 
-    CheckController(ApplicationMetadatas metadata, ItemSchemas schemas, ConfigChecks checks,
+    CheckController(ApplicationMetadatas metadata, MetadataSupply supply, ItemSchemas schemas, ConfigChecks checks,
             EffectiveConfigs effective) {
         this.metadata = metadata;
+        this.supply = supply;
         this.schemas = schemas;
         this.checks = checks;
         this.effective = effective;
@@ -73,7 +80,7 @@ final class CheckController {
         try {
             String json = StandardCharsets.UTF_8.newDecoder()
                     .decode(ByteBuffer.wrap(body == null ? new byte[0] : body)).toString();
-            return record(metadata.set(caller, where, application, json, append, refuse));
+            return record(caller, where, metadata.set(caller, where, application, json, append, refuse));
         } catch (CheckMismatchException e) {
             throw mismatch(e);
         } catch (CharacterCodingException e) {
@@ -84,7 +91,8 @@ final class CheckController {
     @GetMapping("/config-metadata/{application}")
     @RequiresRole(Role.READER)
     ConfigMetadata getMetadata(Caller caller, @PathVariable String namespace, @PathVariable String application) {
-        return record(metadata.get(caller, new NamespaceName(namespace), application));
+        NamespaceName where = new NamespaceName(namespace);
+        return record(caller, where, metadata.get(caller, where, application));
     }
 
     @DeleteMapping("/config-metadata/{application}")
@@ -146,8 +154,12 @@ final class CheckController {
                 .withCurrentVersion(e.currentNumber()));
     }
 
-    private static ConfigMetadata record(MetadataSummary summary) {
-        return new ConfigMetadata(summary.application(), summary.number(), summary.properties(), summary.refuses());
+    private ConfigMetadata record(Caller caller, NamespaceName namespace, MetadataSummary uploaded) {
+        MetadataSupply.Summary supplied = supply.get(caller, new ApplicationName(namespace, uploaded.application()));
+        List<MetadataBuild> builds = supplied.builds().stream().map(one -> new MetadataBuild(one.at(), one.by(),
+                one.files(), one.missingFiles(), one.properties(), one.names(), one.bytes())).toList();
+        return new ConfigMetadata(uploaded.application(), uploaded.number(), uploaded.properties(), uploaded.refuses(),
+                new SuppliedMetadata(supplied.refuses(), builds));
     }
 
     private static ResponseEntity<ConfigSchema> answer(SchemaText schema) {
