@@ -9,6 +9,7 @@
  * <li>{@link dev.roster.spring.health}: what the application says of itself
  * <li>{@link dev.roster.spring.registration}: being found
  * <li>{@link dev.roster.spring.config}: being configured
+ * <li>{@link dev.roster.spring.metadata}: which properties the application reads
  * <li>{@link dev.roster.spring.actuator}: what an operator sees
  * <li>{@link dev.roster.spring.container}: Roster in a container of a test or of a developer
  * </ul>

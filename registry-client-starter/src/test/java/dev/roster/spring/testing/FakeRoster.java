@@ -296,6 +296,9 @@ public final class FakeRoster implements AutoCloseable {
                      "code": "forbidden", "violations": []}""");
         } else if (path.equals("/api/v1/watch")) {
             watch(exchange, body);
+        } else if (path.contains("/config-metadata/")) {
+            // Like a server before 0.2.0. Not among the calls, since it comes at a random time.
+            answer(exchange, 404, "{}");
         } else if (path.contains("/config-reports/")) {
             reports.add(path.substring(path.lastIndexOf('/') + 1) + " " + body);
             answer(exchange, 204, "");
