@@ -7,9 +7,11 @@ import dev.roster.api.Problem;
 import dev.roster.spring.actuator.RosterEndpointAutoConfiguration;
 import dev.roster.spring.actuator.RosterHealthAutoConfiguration;
 import dev.roster.spring.actuator.RosterMetricsAutoConfiguration;
+import dev.roster.spring.config.RefreshableProperties;
 import dev.roster.spring.config.RosterConfigAutoConfiguration;
 import dev.roster.spring.config.RosterConfigListener;
 import dev.roster.spring.config.RosterConfigListenerAutoConfiguration;
+import dev.roster.spring.config.RosterLivePropertiesAutoConfiguration;
 import dev.roster.spring.discovery.RosterDiscoveryAutoConfiguration;
 import dev.roster.spring.health.RosterApplicationHealthAutoConfiguration;
 import dev.roster.spring.loadbalancer.RosterLoadBalancerAutoConfiguration;
@@ -36,6 +38,9 @@ import org.springframework.beans.factory.aot.AotServices;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
@@ -121,6 +126,7 @@ class AotTest {
                             .initialize(context);
                     context.refresh();
 
+                    assertThat(context.getBean(Payments.class).limits().get()).isEqualTo(new Limits(100));
                     DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
                     await().atMost(SOON).until(() -> discovery.getInstances("stock").size() == 1);
                     await().atMost(SOON).until(() -> roster.instances("orders").size() == 1);
@@ -153,14 +159,24 @@ class AotTest {
             RosterApplicationHealthAutoConfiguration.class,
             RosterEndpointAutoConfiguration.class, RosterHealthAutoConfiguration.class,
             RosterLoadBalancerAutoConfiguration.class, RosterMetricsAutoConfiguration.class,
-            RosterRegistrationAutoConfiguration.class})
+            RosterRegistrationAutoConfiguration.class, RosterLivePropertiesAutoConfiguration.class})
+    @EnableConfigurationProperties(Limits.class)
     static class Application {
+        @Bean
+        Payments payments(RefreshableProperties<Limits> limits) {
+            return new Payments(limits);
+        }
 
         @Bean
         Rules rules() {
             return new Rules();
         }
     }
+
+    @ConfigurationProperties("limits")
+    record Limits(@DefaultValue("100") int maxAmount) {}
+
+    record Payments(RefreshableProperties<Limits> limits) {}
 
     static class Rules {
         private final List<String> told = new CopyOnWriteArrayList<>();
