@@ -223,6 +223,58 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/report:
+    get:
+      operationId: reportService
+      tags: [registry]
+      summary: A service with all its instances, for operators
+      description: |
+        Includes unhealthy instances, with their messages for editors, and finds a service that has lost its last instance until it
+        is retired. Not for routing traffic. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The instances
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceInstances'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ServiceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/retire:
+    post:
+      operationId: retireService
+      tags: [registry]
+      summary: Retire a service that has no instance
+      description: |
+        The service no longer needs attention, and its definition is removed. A later registration brings it back. 409 while it has
+        an instance, healthy or not. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      responses:
+        '204':
+          description: It is retired
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ServiceNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/load-balancing:
     get:
       operationId: getLoadBalancing
@@ -486,7 +538,7 @@ paths:
       operationId: listInstances
       tags: [registry]
       summary: Instances of a service by pages
-      description: All pages show one revision; they need the same parameters. Role reader.
+      description: All pages show one revision; they need the same parameters. Unhealthy instances are included, except with `healthy=true`. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -718,6 +770,65 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/unhealthy:
+    put:
+      operationId: reportUnhealthy
+      tags: [registry]
+      summary: Report an instance as unhealthy
+      description: |
+        Replaces its registration by a record that operators see as `down`, and that no lookup, stream or protocol offers, not even
+        under a protection threshold. The record ends with its time to live, a registration or a deregistration. 409 while the
+        instance is registered as `up` or `warning`: drain it first. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/id'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UnhealthyRequest'}
+            example: {registration: {host: 10.0.0.7, port: 8081}, failing: [{name: db, message: Connection refused}]}
+      responses:
+        '200':
+          description: The instance
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Instance'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/unhealthy/heartbeat:
+    put:
+      operationId: renewUnhealthy
+      tags: [registry]
+      summary: Renew the record of an unhealthy instance
+      description: |
+        Writes nothing. After a 404, report the instance again. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/id'
+      responses:
+        '204':
+          description: The record has its full time to live again
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/InstanceNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -7479,6 +7590,19 @@ components:
         registeredAt: {type: string, format: date-time}
         revision: {type: integer, format: int64, description: Store revision of the last change of the instance}
         origin: {$ref: '#/components/schemas/InstanceOrigin', description: Absent if it was registered by this API}
+        failing: {type: array, items: {$ref: '#/components/schemas/FailingIndicator'}, description: 'Only of an unhealthy instance, which gets no traffic'}
+    FailingIndicator:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128}
+        message: {type: string, description: 'Masked and cut to 500 characters; returned to editors of the service only'}
+    UnhealthyRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        registration: {$ref: '#/components/schemas/InstanceRegistration', description: 'Required. Not persistent, and without checks; its status is ignored'}
+        failing: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/FailingIndicator'}}
     InstanceOrigin:
       type: object
       description: What the client of another registry said of an instance, in its own spelling
@@ -7746,6 +7870,7 @@ components:
         since: {type: string, format: date-time, description: Since when the first of them is so}
         shared: {type: array, items: {$ref: '#/components/schemas/SharedTrait'}, description: 'What all of these have in common and no other instance has: it may be the cause'}
         text: {type: string, description: The same as a sentence}
+        lost: {type: boolean, description: 'True if the kind is `no_instance` and the service has had instances, otherwise absent'}
     ConcernKind:
       type: string
       enum: [none_up, protected, down, flapping, starting, warning, no_instance, maintenance, out_of_service, draining, overridden]
@@ -7888,6 +8013,11 @@ components:
         detail: {type: string, description: 'What the check or the operator said, possibly empty'}
         by: {type: string, description: 'The operator who has decided so, absent if nobody has'}
         revision: {type: integer, format: int64, description: 'Store revision of the change'}
+        cause: {$ref: '#/components/schemas/InstanceChangeCause'}
+    InstanceChangeCause:
+      type: string
+      enum: [deregistered, expired, unhealthy]
+      description: It stopped or was removed; its heartbeats ended; it reports failing health indicators. Absent for other changes, or if not known
     ServiceHistory:
       type: object
       required: [namespace, name, since, changes]

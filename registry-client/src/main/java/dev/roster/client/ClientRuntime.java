@@ -1,5 +1,6 @@
 package dev.roster.client;
 
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.api.registry.InstanceRegistration;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
@@ -42,6 +43,7 @@ final class ClientRuntime {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Set<InstanceKeeper> keepers = ConcurrentHashMap.newKeySet();
+    private final Set<UnhealthyInstanceKeeper> unhealthyKeepers = ConcurrentHashMap.newKeySet();
     private final Set<ConfigReporter> reporters = ConcurrentHashMap.newKeySet();
     private final Set<SessionKeeper> sessionKeepers = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
@@ -125,6 +127,19 @@ final class ClientRuntime {
         return keeper;
     }
 
+    UnhealthyInstanceKeeper keepUnhealthy(Session session, String service, String id, InstanceRegistration registration,
+            List<FailingIndicator> failing) {
+        if (closed) {
+            throw new IllegalStateException("the client is closed");
+        }
+        UnhealthyInstanceKeeper keeper = new UnhealthyInstanceKeeper(session, service, id, registration, clock, random,
+                scheduler, unhealthyKeepers::remove);
+        keeper.update(failing);
+        unhealthyKeepers.add(keeper);
+        keeper.schedule(Duration.ZERO);
+        return keeper;
+    }
+
     ConfigReporter report(Session session, String name, ConfigReporter.Source source) {
         if (closed) {
             throw new IllegalStateException("the client is closed");
@@ -179,6 +194,7 @@ final class ClientRuntime {
         List.copyOf(reporters).forEach(ConfigReporter::close);
         List.copyOf(sessionKeepers).forEach(SessionKeeper::close);
         List.copyOf(keepers).forEach(InstanceKeeper::close);
+        List.copyOf(unhealthyKeepers).forEach(UnhealthyInstanceKeeper::close);
         keyStreams.forEach(WatchStream::close);
         deniedItems.close();
         stream.close();

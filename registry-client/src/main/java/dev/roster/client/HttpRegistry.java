@@ -8,6 +8,7 @@ import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.registry.StatusRequest;
+import dev.roster.api.registry.UnhealthyRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,14 @@ record HttpRegistry(Session session) implements RegistryOperations {
     @Override
     public void renew(String service, String id) {
         session.tell(Call.idempotent("PUT", instance(service, id).literal("/heartbeat"), null));
+    }
+
+    void reportUnhealthy(String service, String id, UnhealthyRequest request) {
+        session.tell(Call.idempotent("PUT", instance(service, id).literal("/unhealthy"), request));
+    }
+
+    void renewUnhealthy(String service, String id) {
+        session.tell(Call.idempotent("PUT", instance(service, id).literal("/unhealthy/heartbeat"), null));
     }
 
     @Override

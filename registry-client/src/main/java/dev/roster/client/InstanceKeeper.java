@@ -273,6 +273,15 @@ public final class InstanceKeeper implements AutoCloseable {
      */
     @Override
     public void close() {
+        end(true);
+    }
+
+    /** Stops the heartbeats and leaves the instance registered, for {@link RosterClient#keepUnhealthy} to replace. */
+    public void release() {
+        end(false);
+    }
+
+    private void end(boolean remove) {
         closed = true;
         Future<?> running = task;
         if (running != null) {
@@ -286,7 +295,7 @@ public final class InstanceKeeper implements AutoCloseable {
             boolean reachable = state != State.FAILING;
             state = State.CLOSED;
             first.cancel(false);
-            if (mayBeRegistered) {
+            if (remove && mayBeRegistered) {
                 deregister(reachable ? LEAVE_FOR : Duration.ZERO);
             }
         } finally {

@@ -1,5 +1,6 @@
 package dev.roster.client;
 
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.watch.ConfigState;
@@ -173,6 +174,18 @@ public final class RosterClient implements AutoCloseable {
      */
     public InstanceKeeper keep(String service, String id, InstanceRegistration registration) {
         return runtime.keep(session, service, id, registration);
+    }
+
+    /**
+     * Lists an instance as unhealthy until the keeper, or this client, is closed. It gets no traffic, but operators see it and
+     * why it fails. Returns at once. {@linkplain InstanceKeeper#release Release} the keeper of its registration first.
+     *
+     * @param registration not persistent, and without checks
+     * @param failing at least one
+     */
+    public UnhealthyInstanceKeeper keepUnhealthy(String service, String id, InstanceRegistration registration,
+            List<FailingIndicator> failing) {
+        return runtime.keepUnhealthy(session, service, id, registration, failing);
     }
 
     /**

@@ -32,7 +32,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
 
     /** Whether callers notice, or somebody only should look. */
     public boolean isDown(ServiceConcern concern) {
-        return concern.kind().compareTo(ConcernKind.DOWN) <= 0;
+        return Boolean.TRUE.equals(concern.lost()) || concern.kind().compareTo(ConcernKind.DOWN) <= 0;
     }
 
     /** Those that were not published at their time. */

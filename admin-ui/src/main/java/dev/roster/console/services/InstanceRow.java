@@ -3,6 +3,7 @@ package dev.roster.console.services;
 import dev.roster.api.config.DeniedItems;
 import dev.roster.api.registry.Check;
 import dev.roster.api.registry.CheckStatus;
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOrigin;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +52,19 @@ public record InstanceRow(Instance instance) {
         HostMaintenance maintenance = instance.maintenance();
         InstanceOverride word = instance.override();
         StatusSource source = instance.statusSource();
+        List<FailingIndicator> failing = instance.failing();
         if (maintenance != null) {
             reasons.add(new Reason("act.why.host", maintenance.by(), null, maintenance.reason()));
         } else if (source == StatusSource.OVERRIDDEN && word != null) {
             reasons.add(new Reason(BY_OPERATOR, word.by(), null, word.reason()));
         } else if (source == StatusSource.FLAPPING) {
             reasons.add(new Reason("act.why.flapping", instance.statusChanges(), null, ""));
-        } else if (source == StatusSource.REGISTERED && instance.status() != InstanceStatus.UP) {
+        } else if (source == StatusSource.REGISTERED && instance.status() != InstanceStatus.UP && failing == null) {
             reasons.add(new Reason("act.why.own", "", null, ""));
+        }
+        if (failing != null) {
+            failing.forEach(indicator -> reasons
+                    .add(new Reason("", "", indicator.name(), Objects.requireNonNullElse(indicator.message(), ""))));
         }
         instance.checks().stream().filter(check -> check.status() != CheckStatus.PASSING)
                 .max(Comparator.comparing(Check::status))

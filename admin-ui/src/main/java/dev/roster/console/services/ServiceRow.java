@@ -14,7 +14,8 @@ public record ServiceRow(ServiceHealth health) {
         ServiceConcern concern = health.concern();
         return concern == null ? "up" : switch (concern.kind()) {
             case NONE_UP, PROTECTED, DOWN -> "down";
-            case FLAPPING, WARNING, NO_INSTANCE -> "warning";
+            case NO_INSTANCE -> Boolean.TRUE.equals(concern.lost()) ? "down" : "warning";
+            case FLAPPING, WARNING -> "warning";
             case STARTING -> "starting";
             case DRAINING -> "draining";
             case MAINTENANCE, OUT_OF_SERVICE -> "out";

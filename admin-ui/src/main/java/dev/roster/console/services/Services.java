@@ -21,9 +21,10 @@ public final class Services {
 
     private Services() {}
 
-    /** A service with all its instances; nothing if it has none and is not defined. */
+    /** A service with all its instances, also the unhealthy ones; nothing if it is unknown or retired. */
     public static Optional<ServiceInstances> find(String ns, String service, Api api) {
-        return api.find(ApiCall.get("/namespaces/{namespace}/services/{service}", ns, service), ServiceInstances.class,
+        return api.find(ApiCall.get("/namespaces/{namespace}/services/{service}/report", ns, service),
+                ServiceInstances.class,
                 "service-not-found");
     }
 

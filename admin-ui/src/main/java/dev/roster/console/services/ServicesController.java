@@ -13,7 +13,9 @@ import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.access.DeniedAccess;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
+import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -27,8 +29,10 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The pages that show services, their instances and their subscribers. */
 @Controller
@@ -77,6 +81,21 @@ class ServicesController {
             model.addAttribute("config", ServiceItems.of(ns, service, api));
         }
         return "console/services/service";
+    }
+
+    @PostMapping("/{service}/retire")
+    String retire(@PathVariable String ns, @PathVariable String service, Api api, RedirectAttributes redirect) {
+        try {
+            api.tell(ApiCall.post("/namespaces/{namespace}/services/{service}/retire", ns, service));
+        } catch (RefusedException e) {
+            if (e.status() != 409) {
+                throw e;
+            }
+            Flash.problem(redirect, "service.retire.back", service);
+            return "redirect:/console/ns/{ns}/services/{service}";
+        }
+        Flash.done(redirect, "service.retire.done", service);
+        return "redirect:/console/ns/{ns}/services";
     }
 
     @GetMapping("/{service}/instances/{id}")

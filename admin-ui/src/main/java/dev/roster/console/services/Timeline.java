@@ -38,7 +38,7 @@ record Timeline(Instant since, List<Event> events) {
         }
 
         private boolean takes(InstanceChange other) {
-            return other.kind() == change.kind() && other.status() == change.status()
+            return other.kind() == change.kind() && other.cause() == change.cause() && other.status() == change.status()
                     && other.source() == change.source()
                     && other.weight() == change.weight() && Objects.equals(other.version(), change.version())
                     && Objects.equals(other.check(), change.check()) && other.detail().equals(change.detail())

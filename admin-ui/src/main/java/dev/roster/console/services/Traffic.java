@@ -29,7 +29,7 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
      */
     public static Traffic of(Collection<Instance> instances, double threshold) {
         List<Instance> healthy = instances.stream().filter(instance -> instance.status().isHealthy()).toList();
-        long down = instances.stream().filter(instance -> instance.status() == InstanceStatus.DOWN).count();
+        long down = instances.stream().filter(Traffic::isOfferedWhenProtected).count();
         boolean guarded = healthy.size() < threshold * (healthy.size() + down);
         List<Instance> called = guarded
                 ? instances.stream().filter(Traffic::serves).toList()
@@ -50,7 +50,11 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
 
     private static boolean serves(Instance instance) {
         // One that flaps has no weight, even while the service is protected.
-        return instance.status().isHealthy() || (instance.status() == InstanceStatus.DOWN && !instance.flapping());
+        return instance.status().isHealthy() || (isOfferedWhenProtected(instance) && !instance.flapping());
+    }
+
+    private static boolean isOfferedWhenProtected(Instance instance) {
+        return instance.status() == InstanceStatus.DOWN && instance.failing() == null;
     }
 
     /** How many instances take traffic. */

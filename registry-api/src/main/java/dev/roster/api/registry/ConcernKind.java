@@ -14,7 +14,7 @@ public enum ConcernKind {
     STARTING,
     /** Some are ready, but something is not as it should be. */
     WARNING,
-    /** It is defined, and has no instance. */
+    /** It has no instance, but is defined or has had one. */
     NO_INSTANCE,
     /** Some are on a host that is being worked on. */
     MAINTENANCE,

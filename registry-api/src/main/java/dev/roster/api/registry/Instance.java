@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param registeredAt when this registration was written, by the clock of the member that took the request
  * @param revision store revision of the last change of this record
  * @param origin what the client of another registry said of it, null if it was registered by this API
+ * @param failing the health indicators that it reports as failing, in which case it gets no traffic; otherwise null
  */
 public record Instance(String namespace, String service, String id, String host, int port, boolean secure,
         Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
@@ -41,7 +42,7 @@ public record Instance(String namespace, String service, String id, String host,
         @Nullable String version,
         List<String> tags, double weight, Map<String, String> metadata, List<Check> checks,
         @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance, Instant registeredAt,
-        long revision, @Nullable InstanceOrigin origin) {
+        long revision, @Nullable InstanceOrigin origin, @Nullable List<FailingIndicator> failing) {
     public Instance {
         if (statusSource == null) {
             // As servers told it, and clients kept it on disk, before there were checks and weights.
@@ -54,6 +55,19 @@ public record Instance(String namespace, String service, String id, String host,
         tags = tags == null ? List.of() : List.copyOf(tags);
         metadata = metadata == null ? Map.of() : Map.copyOf(metadata);
         checks = checks == null ? List.of() : List.copyOf(checks);
+        failing = failing == null ? null : List.copyOf(failing);
+    }
+
+    /** Makes an instance without failing indicators. */
+    public Instance(String namespace, String service, String id, String host, int port, boolean secure,
+            Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
+            Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
+            @Nullable String version, List<String> tags, double weight, Map<String, String> metadata,
+            List<Check> checks, @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance,
+            Instant registeredAt, long revision, @Nullable InstanceOrigin origin) {
+        this(namespace, service, id, host, port, secure, ports, ttl, status, statusSource, statusSince, flapping,
+                statusChanges, zone, cluster, version, tags, weight, metadata, checks, override, maintenance,
+                registeredAt, revision, origin, null);
     }
 
     /** Makes an instance without an origin. */

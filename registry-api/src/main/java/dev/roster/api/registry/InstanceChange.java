@@ -2,6 +2,7 @@ package dev.roster.api.registry;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What happened to an instance.
  *
@@ -17,10 +18,28 @@ import org.jspecify.annotations.Nullable;
  * @param detail what the check or the operator said, possibly empty
  * @param by the operator who has decided so, null if nobody has
  * @param revision store revision of the change
+ * @param cause why it left or went down; null for other changes, or if that is not known
  */
 public record InstanceChange(Instant at, String id, Kind kind, @Nullable InstanceStatus before, InstanceStatus status,
         StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
-        @Nullable String by, long revision) {
+        @Nullable String by, long revision, @Nullable Cause cause) {
+
+    /** Makes a change without a cause. */
+    public InstanceChange(Instant at, String id, Kind kind, @Nullable InstanceStatus before, InstanceStatus status,
+            StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
+            @Nullable String by, long revision) {
+        this(at, id, kind, before, status, source, weight, version, check, detail, by, revision, null);
+    }
+
+    /** Why an instance left or went down; on the wire in lower case. */
+    public enum Cause {
+        /** It stopped in an orderly way, or was removed. */
+        DEREGISTERED,
+        /** Its heartbeats ended: it crashed, or cannot reach the server. */
+        EXPIRED,
+        /** It reports failing health indicators. */
+        UNHEALTHY
+    }
     /** What happened; on the wire in lower case. */
     public enum Kind {
         REGISTERED, STATUS, WEIGHT, LEFT

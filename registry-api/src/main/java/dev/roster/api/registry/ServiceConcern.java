@@ -17,10 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param since since when the first of them is so, null if that is not known
  * @param shared what all of these have in common and no other instance has, possibly nothing: it may be the cause
  * @param text the same as a sentence in English
+ * @param lost true if the kind is {@link ConcernKind#NO_INSTANCE} and the service has had instances, otherwise null
  */
 public record ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
-        @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text) {
+        @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text, @Nullable Boolean lost) {
     public ServiceConcern {
         shared = List.copyOf(shared);
+    }
+
+    /** Makes the concern of a service that is not lost. */
+    public ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
+            @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text) {
+        this(kind, instances, total, check, detail, by, since, shared, text, null);
     }
 }

@@ -160,6 +160,7 @@ import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.registry.StatusRequest;
 import dev.roster.api.registry.Subscriber;
 import dev.roster.api.registry.TcpProbe;
+import dev.roster.api.registry.UnhealthyRequest;
 import dev.roster.api.registry.WeightedInstance;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
@@ -238,7 +239,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             OverrideRequest.class, ProbeTls.class, Protection.class, ServiceDefinition.class,
             ServiceDefinitionRequest.class, ServiceInstances.class, ServiceReport.class, ServiceSubscribers.class,
             ServiceSummary.class,
-            StatusRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
+            StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             Identity.class, IssuedToken.class, Token.class, TokenRequest.class, User.class, UserRequest.class,
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,

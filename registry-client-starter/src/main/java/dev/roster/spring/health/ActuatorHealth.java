@@ -1,12 +1,17 @@
 package dev.roster.spring.health;
 
+import dev.roster.api.registry.FailingIndicator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.IndicatedHealthDescriptor;
 import org.springframework.boot.health.contributor.Status;
 
 /**
@@ -16,6 +21,7 @@ import org.springframework.boot.health.contributor.Status;
 final class ActuatorHealth implements ApplicationHealth {
     private static final Set<String> NOT_COUNTED = Set.of("roster", "discoveryComposite", "reactiveDiscoveryClients",
             "refreshScope");
+    private static final String READINESS = "readinessState";
     private static final Set<Status> BAD = Set.of(Status.DOWN, Status.OUT_OF_SERVICE);
 
     private final HealthEndpoint endpoint;
@@ -33,28 +39,58 @@ final class ActuatorHealth implements ApplicationHealth {
 
     @Override
     public Answer ask() {
-        if (group != null) {
-            HealthDescriptor health = endpoint.healthForPath(group);
-            return health == null || !BAD.contains(health.getStatus())
+        HealthDescriptor health = group == null ? endpoint.health() : endpoint.healthForPath(group);
+        if (health == null || (group != null && !BAD.contains(health.getStatus()))) {
+            return Answer.SERVING;
+        }
+        Map<String, HealthDescriptor> bad = new TreeMap<>();
+        collect("", health, bad);
+        if (bad.isEmpty()) {
+            return group == null
                     ? Answer.SERVING
-                    : ill("its health group " + group, health.getStatus());
+                    : new Answer(State.ILL, "its health group " + group + " is " + health.getStatus().getCode());
         }
-        HealthDescriptor health = endpoint.health();
-        if (!(health instanceof CompositeHealthDescriptor composite)) {
-            return BAD.contains(health.getStatus()) ? ill("its health", health.getStatus()) : Answer.SERVING;
+        if (bad.keySet().equals(Set.of(READINESS))) {
+            return Answer.NOT_READY;
         }
-        Map<String, HealthDescriptor> components = composite.getComponents();
-        String bad = components == null
-                ? ""
-                : components.entrySet().stream()
-                        .filter(entry -> !NOT_COUNTED.contains(entry.getKey())
-                                && BAD.contains(entry.getValue().getStatus()))
-                        .map(entry -> entry.getKey() + " is " + entry.getValue().getStatus().getCode()).sorted()
-                        .collect(Collectors.joining(", "));
-        return bad.isEmpty() ? Answer.SERVING : new Answer(State.ILL, bad);
+        List<String> reasons = new ArrayList<>();
+        List<FailingIndicator> failing = new ArrayList<>();
+        bad.forEach((name, indicator) -> {
+            reasons.add(name + " is " + indicator.getStatus().getCode());
+            failing.add(new FailingIndicator(name, message(indicator)).masked());
+        });
+        return new Answer(State.ILL, String.join(", ", reasons), failing);
     }
 
-    private static Answer ill(String what, Status status) {
-        return new Answer(State.ILL, what + " is " + status.getCode());
+    /** Finds the indicators that fail. Those in a composite are named by their path, such as {@code db/replica}. */
+    private void collect(String path, HealthDescriptor health, Map<String, HealthDescriptor> bad) {
+        if (!(health instanceof CompositeHealthDescriptor composite)) {
+            if (BAD.contains(health.getStatus())) {
+                bad.put(path.isEmpty() ? "health" : path, health);
+            }
+            return;
+        }
+        Map<String, HealthDescriptor> components = composite.getComponents();
+        if (components != null) {
+            components.forEach((name, component) -> {
+                boolean counts = group != null || !path.isEmpty() || !NOT_COUNTED.contains(name);
+                if (counts && BAD.contains(component.getStatus())) {
+                    collect(path.isEmpty() ? name : path + "/" + name, component, bad);
+                }
+            });
+        }
+    }
+
+    /** Returns the error of an indicator, or else its details. */
+    private static @Nullable String message(HealthDescriptor health) {
+        if (!(health instanceof IndicatedHealthDescriptor indicated) || indicated.getDetails() == null) {
+            return null;
+        }
+        Map<String, Object> details = indicated.getDetails();
+        Object error = details.get("error");
+        return error != null
+                ? error.toString()
+                : details.entrySet().stream().map(detail -> detail.getKey() + "=" + detail.getValue())
+                        .collect(Collectors.joining(", "));
     }
 }

@@ -1,5 +1,8 @@
 package dev.roster.spring.health;
 
+import dev.roster.api.registry.FailingIndicator;
+import java.util.List;
+
 /** Whether the application can serve. Asked by one thread at a time; may block. */
 @FunctionalInterface
 public interface ApplicationHealth {
@@ -18,12 +21,22 @@ public interface ApplicationHealth {
      * An answer.
      *
      * @param reason why the application does not serve, empty if it does
+     * @param failing the health indicators that fail, which Roster shows; may be empty, then it shows the reason
      */
-    record Answer(State state, String reason) {
+    record Answer(State state, String reason, List<FailingIndicator> failing) {
         /** It serves. */
         public static final Answer SERVING = new Answer(State.SERVING, "");
         /** It says that it is not ready. */
         public static final Answer NOT_READY = new Answer(State.NOT_READY, "it is not ready");
+
+        public Answer {
+            failing = List.copyOf(failing);
+        }
+
+        /** Makes an answer that names no indicators. */
+        public Answer(State state, String reason) {
+            this(state, reason, List.of());
+        }
     }
 
     /** Asks. */

@@ -1,10 +1,13 @@
 package dev.roster.spring.registration;
 
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.ApplicationHealth.Answer;
 import dev.roster.spring.health.ApplicationHealth.State;
+import dev.roster.spring.health.ApplicationHealthChangedEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,12 +18,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Lets the registration follow the application's health. The application joins with its first good answer; it is taken out when it
- * says that it is not ready, or with some bad answers one after another, and put back with the next good one. Asks at an interval
+ * says that it is not ready, or with some bad answers one after another, and put back with the next good one. While
+ * it is out because of bad answers, also from its start, it is listed as unhealthy. Asks at an interval
  * and whenever the readiness changes, always on the same thread.
  */
 final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -31,6 +36,8 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
     private final RosterRegistration registration;
     private final RosterDiscoveryProperties.Health settings;
     private final ScheduledExecutorService thread;
+    private final ApplicationEventPublisher events;
+    private State last = State.NOT_READY;
     private int badAnswers;
     private boolean serving;
     private volatile @Nullable Future<?> task;
@@ -41,7 +48,9 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
      * @param thread one thread, which may be blocked for as long as the application's health takes
      */
     HealthDrivenStatus(ApplicationHealth health, RosterServiceRegistry registry, RosterRegistration registration,
-            RosterDiscoveryProperties.Health settings, ScheduledExecutorService thread) {
+            RosterDiscoveryProperties.Health settings, ScheduledExecutorService thread,
+            ApplicationEventPublisher events) {
+        this.events = events;
         this.health = health;
         this.registry = registry;
         this.registration = registration;
@@ -91,6 +100,8 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
         if (!isRunning()) {
             return;
         }
+        // First, since leaving waits for callers.
+        publishChange(answer.state());
         if (answer.state() == State.SERVING) {
             badAnswers = 0;
             if (!serving) {
@@ -106,7 +117,26 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
             }
             serving = serving && !enough;
         }
-        registry.reportHealth(registration, serving);
+        if (!serving && answer.state() == State.ILL) {
+            registry.reportUnhealthy(registration, answer.failing().isEmpty()
+                    ? List.of(new FailingIndicator("health", answer.reason()))
+                    : answer.failing());
+        } else {
+            registry.reportHealth(registration, serving);
+        }
+    }
+
+    // A listener of the application may throw anything; the schedule must go on.
+    private void publishChange(State state) {
+        if (state == last) {
+            return;
+        }
+        last = state;
+        try {
+            events.publishEvent(new ApplicationHealthChangedEvent(this, state));
+        } catch (RuntimeException e) {
+            LOG.warn("A listener failed on a change of the application's health", e);
+        }
     }
 
     // An indicator of the application may throw anything; the schedule must go on.

@@ -1,15 +1,19 @@
 package dev.roster.spring.registration;
 
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterClient;
+import dev.roster.client.UnhealthyInstanceKeeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An instance that the application wants registered, and whether it may be: not while the application is ill, and not while
- * somebody has taken it out of service. One that is taken away drains before. Safe for use by several threads; what changes it
+ * somebody has taken it out of service. One that is taken away drains before, and is listed as unhealthy if its
+ * health is the reason. Safe for use by several threads; what changes it
  * waits for Roster, some seconds at most, and what takes it away also for those who call it.
  */
 final class ManagedInstance {
@@ -18,6 +22,8 @@ final class ManagedInstance {
     private final Duration drainTimeout;
     private final InstantSource clock;
     private boolean serving;
+    private List<FailingIndicator> failing = List.of();
+    private @Nullable UnhealthyInstanceKeeper unhealthy;
     private boolean ended;
     private @Nullable String override;
     private volatile @Nullable InstanceKeeper keeper;
@@ -61,9 +67,14 @@ final class ManagedInstance {
                 : RosterServiceRegistry.UNKNOWN;
     }
 
-    /** Says whether the application is well. */
-    synchronized void serving(boolean well) {
+    /**
+     * Sets the application's health.
+     *
+     * @param indicators those that keep it from serving; empty if it serves, or is only not ready
+     */
+    synchronized void health(boolean well, List<FailingIndicator> indicators) {
         serving = well;
+        failing = indicators;
         settle();
     }
 
@@ -96,6 +107,16 @@ final class ManagedInstance {
         String taken = override;
         unserving = taken == null ? RosterServiceRegistry.DOWN : taken;
         boolean wanted = !ended && serving && taken == null;
+        boolean listed = !ended && !failing.isEmpty() && taken == null;
+        UnhealthyInstanceKeeper record = unhealthy;
+        if (record != null && !listed) {
+            unhealthy = null;
+            if (wanted) {
+                record.release();
+            } else {
+                record.close();
+            }
+        }
         InstanceKeeper kept = keeper;
         if (wanted && kept == null) {
             goneAt = null;
@@ -106,8 +127,18 @@ final class ManagedInstance {
             if (known && !drainTimeout.isZero()) {
                 kept.drain(drainTimeout);
             }
-            kept.close();
+            if (listed) {
+                kept.release();
+            } else {
+                kept.close();
+            }
             goneAt = known ? clock.instant() : goneAt;
+        }
+        if (listed && record != null) {
+            record.update(failing);
+        } else if (listed) {
+            unhealthy = client.keepUnhealthy(registration.getServiceId(), registration.getInstanceId(),
+                    registration.toRequest(), failing);
         }
     }
 }

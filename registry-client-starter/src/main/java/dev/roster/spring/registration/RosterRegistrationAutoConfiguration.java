@@ -94,14 +94,14 @@ public final class RosterRegistrationAutoConfiguration {
         HealthDrivenStatus rosterHealthDrivenStatus(ObjectProvider<ApplicationAvailability> availability,
                 ObjectProvider<ApplicationHealth> health, RosterServiceRegistry registry,
                 RosterRegistration registration, RosterDiscoveryProperties properties,
-                @Qualifier("rosterHealthExecutor") ScheduledExecutorService thread) {
+                @Qualifier("rosterHealthExecutor") ScheduledExecutorService thread, ApplicationContext context) {
             ApplicationAvailability readiness = availability.getIfAvailable();
             ApplicationHealth further = health.getIfAvailable(() -> () -> Answer.SERVING);
             ApplicationHealth whole = () -> readiness == null
                     || readiness.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC
                             ? further.ask()
                             : Answer.NOT_READY;
-            return new HealthDrivenStatus(whole, registry, registration, properties.health(), thread);
+            return new HealthDrivenStatus(whole, registry, registration, properties.health(), thread, context);
         }
     }
 }

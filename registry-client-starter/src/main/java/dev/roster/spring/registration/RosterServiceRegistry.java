@@ -1,5 +1,6 @@
 package dev.roster.spring.registration;
 
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.client.RosterClient;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -79,8 +80,13 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     void reportHealth(RosterRegistration registration, boolean serving) {
         ManagedInstance instance = instances.get(Key.of(registration));
         if (instance != null) {
-            instance.serving(serving);
+            instance.health(serving, List.of());
         }
+    }
+
+    /** Reports the failing indicators of the application behind a registration. Does nothing if it is not registered here. */
+    void reportUnhealthy(RosterRegistration registration, List<FailingIndicator> failing) {
+        find(registration).ifPresent(instance -> instance.health(false, failing));
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.spring.health.ApplicationHealth;
+import dev.roster.spring.health.ApplicationHealthChangedEvent;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
 import java.io.IOException;
@@ -151,6 +152,41 @@ class RegistrationTest {
     }
 
     @Test
+    void listsAnUnhealthyInstanceWithItsIndicatorsUntilItRecovers() {
+        ConfigurableApplicationContext context = run(WebApplicationType.NONE, Application.class,
+                "--roster.discovery.port=8080");
+        Database database = context.getBean(Database.class);
+        await().atMost(SOON).until(() -> roster.instances("orders").size() == 1);
+
+        database.status = Status.DOWN;
+
+        await().atMost(SOON).until(() -> roster.instances("orders").isEmpty());
+        assertThat(roster.unhealthy().get("127.0.0.1:8080")).contains("\"port\":8080", "\"name\":\"database\"",
+                "url=redis://***@cache");
+
+        database.status = Status.UP;
+
+        await().atMost(SOON).until(() -> roster.instances("orders").size() == 1);
+        assertThat(roster.calls()).as("an operator's override would end with a deregistration")
+                .noneMatch(call -> call.startsWith("DELETE"));
+        assertThat(context.getBean(Application.class).states).containsExactly(ApplicationHealth.State.SERVING,
+                ApplicationHealth.State.ILL, ApplicationHealth.State.SERVING);
+    }
+
+    @Test
+    void listsAnApplicationThatIsDownFromItsStartUntilItStops() {
+        ConfigurableApplicationContext context = run(WebApplicationType.NONE, Ill.class,
+                "--roster.discovery.port=8080");
+
+        await().atMost(SOON).until(() -> roster.unhealthy().containsKey("127.0.0.1:8080"));
+        assertThat(roster.unhealthy().get("127.0.0.1:8080")).contains("\"name\":\"broken\"");
+        assertThat(roster.instances("orders")).isEmpty();
+
+        context.close();
+        assertThat(roster.unhealthy()).isEmpty();
+    }
+
+    @Test
     void followsOneHealthGroupIfTold() {
         ConfigurableApplicationContext context = run(WebApplicationType.NONE, Application.class,
                 "--roster.discovery.port=8080", "--roster.discovery.health.group=serving",
@@ -161,6 +197,7 @@ class RegistrationTest {
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
         await().atMost(SOON).until(() -> roster.instances("orders").isEmpty());
 
+        assertThat(roster.unhealthy()).as("not ready is not unhealthy").isEmpty();
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         await().atMost(SOON).until(() -> roster.instances("orders").size() == 1);
     }
@@ -276,6 +313,13 @@ class RegistrationTest {
     static class Application {
         final List<Object> heartbeats = new CopyOnWriteArrayList<>();
 
+        final List<ApplicationHealth.State> states = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void health(ApplicationHealthChangedEvent event) {
+            states.add(event.state());
+        }
+
         @EventListener
         void heartbeat(HeartbeatEvent event) {
             heartbeats.add(event.getValue());
@@ -303,7 +347,7 @@ class RegistrationTest {
             if (failing) {
                 throw new IllegalStateException("no answer");
             }
-            return Health.status(status).build();
+            return Health.status(status).withDetail("url", "redis://app:s3cr3t@cache").build();
         }
     }
 

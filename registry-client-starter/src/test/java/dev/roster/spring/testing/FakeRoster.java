@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeRoster implements AutoCloseable {
     private static final Pattern INSTANCE = Pattern
-            .compile("/api/v1/namespaces/[^/]+/services/([^/]+)/instances/([^/]+)(/heartbeat|/drain)?");
+            .compile("/api/v1/namespaces/[^/]+/services/([^/]+)/instances/([^/]+)(/heartbeat|/drain|/unhealthy.*)?");
     private static final Pattern TARGET = Pattern.compile("\\{\"namespace\":\"([^\"]+)\",\"name\":\"([^\"]+)\"}");
 
     private final @Nullable SSLContext tls;
@@ -42,6 +42,7 @@ public final class FakeRoster implements AutoCloseable {
     private final Set<String> denied = ConcurrentHashMap.newKeySet();
     private final List<String> traces = new CopyOnWriteArrayList<>();
     private final Map<String, Map<String, String>> services = new TreeMap<>();
+    private final Map<String, String> unhealthy = new ConcurrentHashMap<>();
     private final Map<String, String> definitions = new TreeMap<>();
     private final Map<String, String> configs = new TreeMap<>();
     private final Map<String, Long> versions = new TreeMap<>();
@@ -98,6 +99,11 @@ public final class FakeRoster implements AutoCloseable {
     /** Returns what was asked, method and path, except for the stream. */
     public List<String> calls() {
         return calls;
+    }
+
+    /** Returns the last report of each unhealthy instance, by id. Unlike the real records, they never expire. */
+    public Map<String, String> unhealthy() {
+        return unhealthy;
     }
 
     /** Returns the reports on configuration, each after who made it. */
@@ -323,7 +329,14 @@ public final class FakeRoster implements AutoCloseable {
             String id = matcher.group(2);
             boolean exists = instances(service).contains(id);
             switch (exchange.getRequestMethod() + (matcher.group(3) == null ? "" : matcher.group(3))) {
+                case "PUT/unhealthy" -> {
+                    unhealthy.put(id, body);
+                    deregister(service, id);
+                    answer(exchange, 200, "{}");
+                }
+                case "PUT/unhealthy/heartbeat" -> answer(exchange, 204, "");
                 case "PUT" -> {
+                    unhealthy.remove(id);
                     revision++;
                     services.computeIfAbsent(service, key -> new TreeMap<>()).put(id,
                             body.replaceFirst("^\\{", """
@@ -334,7 +347,8 @@ public final class FakeRoster implements AutoCloseable {
                     answer(exchange, exists ? 200 : 201, services.get(service).get(id));
                 }
                 case "POST/drain" -> answer(exchange, exists ? 200 : 404, exists ? drain(service, id) : "{}");
-                case "DELETE" -> answer(exchange, deregister(service, id) ? 204 : 404, "");
+                case "DELETE" -> answer(exchange,
+                        unhealthy.remove(id) != null || deregister(service, id) ? 204 : 404, "");
                 default -> answer(exchange, exists ? 204 : 404, exists ? "" : """
                         {"type": "x:y", "title": "t", "status": 404, "detail": "gone", "instance": "/",
                          "code": "instance-not-found", "violations": []}""");

@@ -35,10 +35,11 @@ final class RegisteredHealth implements ClientHealth {
             // A name that no service or instance can have.
             return true;
         }
-        return new RegistryView(store.view()).findInstance(key).map(RegisteredHealth::isWell).orElse(true);
+        return RegistryView.withUnhealthy(store.view()).findInstance(key).map(RegisteredHealth::isWell).orElse(true);
     }
 
     private static boolean isWell(RegisteredInstance instance) {
-        return instance.status() != InstanceStatus.DOWN || BY_PEOPLE.contains(instance.statusSource());
+        return !instance.isUnhealthy()
+                && (instance.status() != InstanceStatus.DOWN || BY_PEOPLE.contains(instance.statusSource()));
     }
 }

@@ -13,11 +13,13 @@ import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceHistory;
 import dev.roster.server.registry.InstanceStates;
+import dev.roster.server.registry.KnownServices;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.RegistryCounts;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.registry.check.CheckEvaluator;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.RosterProperties;
@@ -47,6 +49,23 @@ class RegistryConfiguration {
     ServiceCatalog serviceCatalog(Store store, InstantSource clock, SecureRandom random,
             RosterProperties properties) {
         return new ServiceCatalog(store, clock, random, properties.registry().rules(properties.check()));
+    }
+
+    @Bean
+    UnhealthyInstances unhealthyInstances(Store store, InstantSource clock, SecureRandom random,
+            RosterProperties properties) {
+        return new UnhealthyInstances(store, clock, random, properties.registry().rules(properties.check()));
+    }
+
+    @Bean
+    KnownServices knownServices(Store store, MeterRegistry meters) {
+        return new KnownServices(store, meters);
+    }
+
+    @Bean
+    Job knownServiceJob(KnownServices services) {
+        return Job.every("known-services", Duration.ofMinutes(1), services::backfill).leaderOnly()
+                .whenSkipped(services::reset);
     }
 
     @Bean

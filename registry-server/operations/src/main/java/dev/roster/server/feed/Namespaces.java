@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Lists the namespaces: those with an instance, an item or a key, those that follow Git, and the default one. */
+/** Lists the namespaces: those with a service, an item or a key, those that follow Git, and the default one. */
 public final class Namespaces {
     private final Store store;
 
@@ -24,7 +24,7 @@ public final class Namespaces {
     /** Returns the namespaces that this member's replica shows. */
     public Listing list(Caller caller) {
         ReadView view = store.view();
-        SortedSet<NamespaceName> all = new TreeSet<>(new RegistryView(view).namespaces());
+        SortedSet<NamespaceName> all = new TreeSet<>(RegistryView.withUnhealthy(view).namespaces());
         all.addAll(new ConfigView(view).namespaces());
         all.addAll(Tree.namespaces(view));
         all.addAll(GitMark.following(view));

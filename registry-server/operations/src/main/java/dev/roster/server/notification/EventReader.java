@@ -49,10 +49,11 @@ final class EventReader {
             if (last == null) {
                 outages.survey(new RegistryView(view), now);
             } else {
-                follow(List.of(RegistryChanges.everything()), last, view, (revision, events) -> {
-                    outages.changed(revision.value(), events, now);
-                    return true;
-                });
+                follow(List.of(RegistryChanges.everything(), RegistryChanges.unhealthy()), last, view,
+                        (revision, events) -> {
+                            outages.changed(revision.value(), events, now);
+                            return true;
+                        });
             }
             services = view.revision();
         } catch (RevisionCompactedException e) {

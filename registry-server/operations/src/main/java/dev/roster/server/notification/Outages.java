@@ -74,25 +74,26 @@ final class Outages {
     /** Recounts all services, when their changes are unknown. */
     void survey(RegistryView registry, Instant now) {
         Set<ServiceKey> gone = new HashSet<>(counts.keySet());
+        Map<ServiceKey, Count> unhealthy = new HashMap<>();
+        registry.forEachUnhealthy(record -> unhealthy.merge(record.key().service(), Count.of(record), Count::plus));
+        gone.addAll(unhealthy.keySet());
         registry.forEachService(service -> {
             gone.remove(service.key());
-            set(service.key(), service.instances().stream().map(Count::of).reduce(Count.NONE, Count::plus),
+            set(service.key(), service.instances().stream().map(Count::of)
+                    .reduce(unhealthy.getOrDefault(service.key(), Count.NONE), Count::plus),
                     service.instances().stream().mapToLong(RegisteredInstance::revision).max()
                             .orElse(registry.revision()),
                     now);
         });
-        gone.forEach(service -> set(service, Count.NONE, registry.revision(), now));
+        gone.forEach(service -> set(service, unhealthy.getOrDefault(service, Count.NONE), registry.revision(), now));
     }
 
     /** Applies the changes of one revision. */
     void changed(long revision, List<KeyEvent> events, Instant now) {
         Map<ServiceKey, Count> changes = new LinkedHashMap<>();
         for (KeyEvent event : events) {
-            RegistryChanges.decodeInstance(event).ifPresent(after -> {
-                Count before = RegistryChanges.decodeInstance(new KeyEvent(event.key(), event.previous(), null))
-                        .map(one -> Count.of(one.instance())).orElse(Count.NONE);
-                changes.merge(after.key().service(), Count.of(after.instance()).minus(before), Count::plus);
-            });
+            changes.merge(RegistryChanges.service(event.key()), Count.of(RegistryChanges.read(event.current()))
+                    .minus(Count.of(RegistryChanges.read(event.previous()))), Count::plus);
         }
         changes.forEach((service, change) -> set(service, count(service).plus(change), revision, now));
     }
@@ -119,6 +120,9 @@ final class Outages {
             if (troubles.size() > MAX_SERVICES) {
                 troubles.pollFirstEntry();
             }
+        } else if (trouble != null && is && !trouble.toldUnhealthy && count.down() > before.down()) {
+            // An application drains before it reports that it is unhealthy.
+            trouble.cause = cause(before, count);
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Searches the services, instances, items and documents that the caller may read, in the local replica. Thread-safe.
  * Names are searched in one call; documents as far as {@link ConfigSearch#scan} gets.
@@ -55,7 +56,7 @@ public final class Search {
                 from == null ? null : from.item(), hit -> properties.add(hit.item().namespace(), hit));
         Found found = new Found(config.revision(), question.hits(), question.hits(), question.hits(), properties, scan);
         if (from == null) {
-            findInRegistry(new RegistryView(view), caller, question, found);
+            findInRegistry(RegistryView.withUnhealthy(view), caller, question, found);
             findItems(config, caller, question, found.items());
         }
         return found;

@@ -31,14 +31,17 @@ import dev.roster.server.fixture.LocalPeers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.notification.Receiver.Format;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.FailingIndicator;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.Traits;
+import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -122,6 +125,19 @@ class NotifierTest {
         pass(40);
 
         assertThat(inbox.of("json")).singleElement().asString().contains("none is registered");
+    }
+
+    @Test
+    void reportsAnUnhealthyApplicationAsDown() {
+        register("1", InstanceStatus.UP);
+        register("1", InstanceStatus.DRAINING);
+        new UnhealthyInstances(local.store, local.clock, new Random(2), RegistryRules.DEFAULT).report(ADMIN,
+                instance("1"), new Registration("h", 1, false, Duration.ofHours(1), null, Map.of()),
+                List.of(new FailingIndicator("db", "refused")));
+        pass(40);
+
+        assertThat(inbox.of("json")).singleElement().asString()
+                .contains("1 registered, 1 down.", "\"cause\":\"down\"").doesNotContain("refused");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -51,7 +52,7 @@ public final class Discovery {
     }
 
     /**
-     * Lists the selected instances of a service.
+     * Lists the selected instances of a service. Unhealthy records are included unless healthy instances are selected.
      *
      * @param limit page size, 1 or more
      * @param from position from a listing with the same selection, null for the first page
@@ -63,12 +64,38 @@ public final class Discovery {
     public InstancePage list(Caller caller, ServiceKey service, Selection selection, int limit,
             InstancePage.@Nullable Position from) {
         caller.require(Role.READER, service.place());
-        RegistryView view = new RegistryView(
+        RegistryView view = RegistryView.withUnhealthy(
                 from == null ? store.view() : store.viewAt(new Revision(from.revision())));
         List<RegisteredInstance> all = select(view, service, selection).instances();
         int begin = from == null ? 0 : behind(all, from.after());
         int end = Math.min(all.size(), begin + limit);
         return new InstancePage(view.revision(), all.subList(begin, end), end < all.size());
+    }
+
+    /**
+     * Returns a service for people: with its unhealthy records, and also when it has lost its last instance.
+     *
+     * @throws ServiceNotFoundException if it was never registered or defined, or is retired
+     */
+    public SelectedService inspect(Caller caller, ServiceKey key) {
+        caller.require(Role.READER, key.place());
+        RegistryView view = RegistryView.withUnhealthy(store.view());
+        if (!view.isKnown(key)) {
+            throw new ServiceNotFoundException(key);
+        }
+        RegisteredService service = view.service(key);
+        return new SelectedService(service, service.protection(), service.instances());
+    }
+
+    /**
+     * Returns an instance or its unhealthy record.
+     *
+     * @throws InstanceNotFoundException if there is neither
+     */
+    public RegisteredInstance inspect(Caller caller, InstanceKey key) {
+        caller.require(Role.READER, key.service().place());
+        return RegistryView.withUnhealthy(store.view()).findInstance(key)
+                .orElseThrow(() -> new InstanceNotFoundException(key));
     }
 
     private static int behind(List<RegisteredInstance> instances, InstanceId after) {
@@ -86,7 +113,8 @@ public final class Discovery {
         Protection protection = service.protection();
         InstanceFilter selector = selector(service.definition(), selection.selector());
         List<RegisteredInstance> wanted = service.instances().stream()
-                .filter(instance -> !selection.healthy() || protection.lets(instance.status()))
+                .filter(instance -> !selection.healthy()
+                        || (protection.lets(instance.status()) && !instance.isUnhealthy()))
                 .filter(selection.filter()::matches).filter(selector::matches)
                 .sorted(selection.order().comparator()).toList();
         return new SelectedService(service, protection, wanted);

@@ -83,8 +83,8 @@ public final class EmptyServices {
         Key key = RegistryKeys.of(service);
         Txn removal = new Txn(
                 List.of(Compare.modifiedAt(key, new Revision(revision)),
-                        new Compare(RegistryKeys.instances(service), Compare.Field.VERSION, Compare.Relation.EQUAL, 0,
-                                null)),
+                        KnownServices.empty(RegistryKeys.instances(service)),
+                        KnownServices.empty(RegistryKeys.unhealthy(service))),
                 List.of(new DeleteKeys(key).withoutPrevious()), List.of());
         try {
             if (Outcome.await(store.commit(removal)).succeeded()) {

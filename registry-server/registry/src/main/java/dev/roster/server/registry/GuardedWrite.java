@@ -36,7 +36,11 @@ final class GuardedWrite {
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     static Changed change(Store store, InstanceKey instance, Function<KeyValue, @Nullable Operation> change) {
-        Key key = RegistryKeys.of(instance);
+        return change(store, instance, RegistryKeys.of(instance), change);
+    }
+
+    /** Changes one of an instance's keys in the same way. */
+    static Changed change(Store store, InstanceKey instance, Key key, Function<KeyValue, @Nullable Operation> change) {
         @Nullable
         KeyValue seen = store.view().find(key).orElse(null);
         if (seen == null) {
@@ -76,7 +80,7 @@ final class GuardedWrite {
         return seen == null ? Compare.absent(key) : Compare.modifiedAt(key, seen.modified());
     }
 
-    private static Operation read(Key key) {
+    static Operation read(Key key) {
         return new ReadKeys(KeyRange.of(key), 1);
     }
 

@@ -21,21 +21,22 @@ import org.jspecify.annotations.Nullable;
 final class HealthEvaluator {
     private HealthEvaluator() {}
 
-    static ServiceHealth judge(RegisteredService service) {
+    /** @param known whether the service has had an instance */
+    static ServiceHealth judge(RegisteredService service, boolean known) {
         List<RegisteredInstance> instances = service.instances();
         int healthy = (int) instances.stream().filter(instance -> instance.status().isHealthy()).count();
         Map<String, Integer> versions = count(instances, SharedTrait.Kind.VERSION);
         String owner = service.definition().owner();
-        return new ServiceHealth(service.key(), concern(service, healthy), instances.size(), healthy,
+        return new ServiceHealth(service.key(), concern(service, healthy, known), instances.size(), healthy,
                 Distribution.of(versions),
                 Distribution.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
                 words(service.key(), owner, versions), InstanceAddresses.of(instances));
     }
 
-    private static @Nullable HealthIssue concern(RegisteredService service, int healthy) {
+    private static @Nullable HealthIssue concern(RegisteredService service, int healthy, boolean known) {
         List<RegisteredInstance> all = service.instances();
         if (all.isEmpty()) {
-            return new HealthIssue(Kind.NO_INSTANCE, 0, 0, null, "", null, null, List.of());
+            return new HealthIssue(known ? Kind.LOST : Kind.NO_INSTANCE, 0, 0, null, "", null, null, List.of());
         }
         Map<Kind, List<RegisteredInstance>> concerned = new EnumMap<>(Kind.class);
         for (RegisteredInstance instance : all) {
@@ -46,8 +47,12 @@ final class HealthEvaluator {
         }
         List<RegisteredInstance> failing = Stream.of(Kind.DOWN, Kind.FLAPPING)
                 .flatMap(kind -> concerned.getOrDefault(kind, List.of()).stream()).toList();
-        if (!failing.isEmpty() && (healthy == 0 || service.protection().isActive())) {
-            return concern(healthy == 0 ? Kind.NONE_UP : Kind.PROTECTED, failing, all);
+        if (!failing.isEmpty() && healthy == 0) {
+            return concern(Kind.NONE_UP, failing, all);
+        }
+        List<RegisteredInstance> offered = failing.stream().filter(instance -> !instance.isUnhealthy()).toList();
+        if (!offered.isEmpty() && service.protection().isActive()) {
+            return concern(Kind.PROTECTED, offered, all);
         }
         // Others carry the traffic while one starts.
         if (healthy > 0) {
@@ -113,6 +118,10 @@ final class HealthEvaluator {
             return new Reason(null, maintenance.reason(), maintenance.by());
         }
         OperatorOverride override = instance.interventions().override();
+        if (instance.isUnhealthy() && instance.statusSource() != RegisteredInstance.StatusSource.OVERRIDDEN) {
+            // Without the message: reasons are shown to readers.
+            return new Reason(instance.failing().getFirst().name(), "", null);
+        }
         if (override != null && (override.status() != null || instance.status() == InstanceStatus.UP)) {
             return new Reason(null, override.reason(), override.by());
         }

@@ -28,6 +28,8 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
     public enum Kind {
         /** Instances are meant to serve, and none is able to. */
         NONE_UP(Need.ATTENTION),
+        /** It has had instances, has none now, and is not retired. */
+        LOST(Need.ATTENTION),
         /** So few are healthy that lookups also return the failed ones. */
         PROTECTED(Need.ATTENTION),
         /** Some instances are down. */
@@ -82,6 +84,7 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
                     + " too often, and is kept out until it is steady" + why();
             case STARTING -> "none takes traffic yet: " + some + is + "starting";
             case WARNING -> some + (instances == 1 ? "warns" : "warn") + why();
+            case LOST -> "it has lost its last instance";
             case NO_INSTANCE -> "it is defined and has no instance";
             case MAINTENANCE -> some + is + "on a host in maintenance" + why();
             case OUT_OF_SERVICE -> some + is + "out of service" + why();

@@ -15,11 +15,16 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,13 +113,26 @@ public final class HealthSurvey {
     }
 
     /** The results for a namespace at a revision. */
-    private record Survey(Revision revision, Map<ServiceName, Judged> services, List<ServiceHealth> byName,
-            List<ServiceHealth> byNeed) {
+    private record Survey(Revision revision, Map<ServiceName, Judged> services, Set<ServiceName> known,
+            Map<ServiceName, Amended> unhealthy, List<ServiceHealth> byName, List<ServiceHealth> byNeed) {
         private static final HealthQuery ALL = new HealthQuery("", null, null, false);
 
-        static Survey of(Revision revision, Map<ServiceName, Judged> services) {
-            List<ServiceHealth> byName = services.values().stream().map(Judged::health).toList();
-            return new Survey(revision, services, byName,
+        static Survey of(ReadView view, NamespaceName namespace, Map<ServiceName, Judged> services,
+                Set<ServiceName> known, Map<ServiceName, Amended> unhealthy) {
+            Map<ServiceName, ServiceHealth> all = new TreeMap<>();
+            services.forEach((name, judged) -> all.put(name, judged.health()));
+            for (ServiceName name : known) {
+                ServiceHealth health = all.get(name);
+                if (health == null || health.instances() == 0) {
+                    ServiceKey key = new ServiceKey(namespace, name);
+                    all.put(name, HealthEvaluator.judge(health == null
+                            ? new RegisteredService(key, 0, null, List.of())
+                            : new RegistryView(view).service(key), true));
+                }
+            }
+            unhealthy.forEach((name, amended) -> all.put(name, amended.health()));
+            List<ServiceHealth> byName = List.copyOf(all.values());
+            return new Survey(view.revision(), services, known, unhealthy, byName,
                     byName.stream().sorted(Comparator.comparing(ALL::position)).toList());
         }
     }
@@ -122,25 +140,61 @@ public final class HealthSurvey {
     /** A service's result with the values that identify its state, see {@link RegisteredService#tag}. */
     private record Judged(long latest, int keys, ServiceHealth health) {}
 
+    /** The result of a service that has unhealthy records, with what it was computed from. */
+    private record Amended(@Nullable Judged without, List<Revision> records, ServiceHealth health) {}
+
     private synchronized Survey survey(NamespaceName namespace) {
         ReadView view = store.view();
         Survey known = surveys.get(namespace);
         if (known != null && known.revision().value() >= view.revision().value()) {
             return known;
         }
-        Survey present = known != null && view.isUnchanged(RegistryKeys.all(namespace), known.revision())
-                ? new Survey(view.revision(), known.services(), known.byName(), known.byNeed())
-                : Survey.of(view.revision(),
-                        known == null
-                                ? judge(RegistryKeys.all(namespace), view, Map.of())
-                                : judgeAgain(RegistryKeys.all(namespace), view, known));
-        if (present.services().isEmpty()) {
+        Survey present = update(view, namespace, known);
+        if (present.byName().isEmpty()) {
             // Queries for nonexistent namespaces must not fill the cache.
             surveys.remove(namespace);
         } else {
             surveys.put(namespace, present);
         }
         return present;
+    }
+
+    private static Survey update(ReadView view, NamespaceName namespace, @Nullable Survey before) {
+        KeyRange all = RegistryKeys.all(namespace);
+        KeyRange names = RegistryKeys.known(namespace);
+        if (before != null && Stream.of(all, names, RegistryKeys.unhealthy(namespace))
+                .allMatch(range -> view.isUnchanged(range, before.revision()))) {
+            return new Survey(view.revision(), before.services(), before.known(), before.unhealthy(), before.byName(),
+                    before.byNeed());
+        }
+        Map<ServiceName, Judged> services = before == null || before.services().isEmpty()
+                ? judge(all, view, Map.of())
+                : judgeAgain(all, view, before);
+        Set<ServiceName> known = before != null && view.isUnchanged(names, before.revision())
+                ? before.known()
+                : view.read(names, Integer.MAX_VALUE).keys().stream()
+                        .map(stored -> RegistryKeys.service(stored.key()).name()).collect(Collectors.toSet());
+        return Survey.of(view, namespace, services, known,
+                amend(view, namespace, services, before == null ? Map.of() : before.unhealthy()));
+    }
+
+    /** Judges the services that have unhealthy records again, with those. */
+    private static Map<ServiceName, Amended> amend(ReadView view, NamespaceName namespace,
+            Map<ServiceName, Judged> services, Map<ServiceName, Amended> before) {
+        Map<ServiceName, Amended> amended = new HashMap<>();
+        view.read(RegistryKeys.unhealthy(namespace), Integer.MAX_VALUE).keys().stream()
+                .collect(Collectors.groupingBy(stored -> RegistryKeys.service(stored.key()),
+                        Collectors.mapping(KeyValue::modified, Collectors.toList())))
+                .forEach((service, records) -> {
+                    Judged without = services.get(service.name());
+                    Amended old = before.get(service.name());
+                    amended.put(service.name(),
+                            old != null && Objects.equals(old.without(), without) && old.records().equals(records)
+                                    ? old
+                                    : new Amended(without, records, HealthEvaluator
+                                            .judge(RegistryView.withUnhealthy(view).service(service), true)));
+                });
+        return amended;
     }
 
     /** Cuts the namespace into ranges without gaps, so that new services fall into one, and reads only those that have changed. */
@@ -176,7 +230,7 @@ public final class HealthSurvey {
             judged.put(service.name(), known != null && known.latest() == latest && known.keys() == end - begin
                     ? known
                     : new Judged(latest, end - begin, HealthEvaluator.judge(
-                            RegistryView.service(service, view.revision().value(), all.subList(begin, end)))));
+                            RegistryView.service(service, view.revision().value(), all.subList(begin, end)), false)));
         }
         return judged;
     }

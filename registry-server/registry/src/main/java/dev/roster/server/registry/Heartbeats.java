@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.OptimisticChange;
@@ -15,14 +16,21 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles heartbeats by renewing the leases of instance keys. Writes nothing. */
 final class Heartbeats {
     private final Store store;
+    private final Function<InstanceKey, Key> keys;
 
     Heartbeats(Store store) {
+        this(store, RegistryKeys::of);
+    }
+
+    Heartbeats(Store store, Function<InstanceKey, Key> keys) {
         this.store = store;
+        this.keys = keys;
     }
 
     /**
@@ -40,7 +48,7 @@ final class Heartbeats {
             Map<InstanceKey, LeaseId> leases = new LinkedHashMap<>();
             for (InstanceKey instance : left) {
                 @Nullable
-                KeyValue present = view.find(RegistryKeys.of(instance)).orElse(null);
+                KeyValue present = view.find(keys.apply(instance)).orElse(null);
                 if (present != null && !present.lease().equals(tried.get(instance))) {
                     leases.put(instance, present.lease());
                 } else if (attempt > 0) {

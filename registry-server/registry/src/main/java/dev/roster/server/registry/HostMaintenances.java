@@ -96,7 +96,7 @@ public final class HostMaintenances {
     public Changes preview(Caller caller, NamespaceName namespace, String host, boolean end) {
         caller.require(Role.EDITOR, AccessScope.every(Kind.SERVICES, namespace));
         HostMaintenance maintenance = new HostMaintenance(host, "", caller.name(), clock.instant());
-        RegistryView view = new RegistryView(store.view());
+        RegistryView view = RegistryView.withUnhealthy(store.view());
         return new Changes(view.revision(),
                 changes.plan(view.instances(namespace, new Equal(Named.HOST, host)::matches, Integer.MAX_VALUE),
                         new InstanceAction.Maintain(end ? null : maintenance)));
@@ -114,7 +114,7 @@ public final class HostMaintenances {
             Compare stillSo) {
         ReadView view = Outcome.await(store.linearizableView());
         InstanceFilter onHost = new Equal(Named.HOST, host);
-        List<RegisteredInstance> instances = new RegistryView(view).instances(namespace, onHost::matches,
+        List<RegisteredInstance> instances = RegistryView.withUnhealthy(view).instances(namespace, onHost::matches,
                 Integer.MAX_VALUE);
         return changes.apply(view.revision().value(), instances, onHost, new InstanceAction.Maintain(maintenance),
                 stillSo);

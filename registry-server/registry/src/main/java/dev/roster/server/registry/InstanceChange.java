@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /**
  * An event in the history of an instance.
  *
@@ -19,11 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param detail check output or operator reason, possibly empty
  * @param by the operator who caused it, null if none did
  * @param revision store revision of the change
+ * @param cause why it left or went down; null for other events, or if that is not known
  */
 public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable InstanceStatus before,
         InstanceStatus status, RegisteredInstance.StatusSource source, double weight, @Nullable String version,
         @Nullable String check,
-        String detail, @Nullable String by, long revision) {
+        String detail, @Nullable String by, long revision, @Nullable Cause cause) {
+
+    /** Tells a stop, a crash and bad health apart. */
+    public enum Cause {
+        DEREGISTERED, EXPIRED, UNHEALTHY
+    }
 
     /** The type of event. Re-registering with another version also counts as {@code REGISTERED}. */
     public enum Kind {
@@ -33,36 +40,38 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
     /**
      * Returns the history event for a write, if there is one.
      *
+     * @param left why the instance left, if it did; null if that is not known
      * @param now used if the instance has no timestamp for the event
      */
     static Optional<InstanceChange> between(@Nullable RegisteredInstance before, @Nullable RegisteredInstance after,
-            Instant now, long revision) {
+            @Nullable Cause left, Instant now, long revision) {
         InstanceStatus was = before == null ? null : before.status();
         if (after == null) {
-            return Optional.ofNullable(before).map(gone -> of(gone, now, Kind.LEFT, was, revision));
+            return Optional.ofNullable(before).map(gone -> of(gone, now, Kind.LEFT, was, revision, left));
         }
+        Cause cause = after.isUnhealthy() ? Cause.UNHEALTHY : null;
         if (before == null || !Objects.equals(versionOf(before), versionOf(after))) {
-            return Optional.of(of(after, after.registeredAt(), Kind.REGISTERED, was, revision));
+            return Optional.of(of(after, after.registeredAt(), Kind.REGISTERED, was, revision, cause));
         }
-        if (was != after.status()) {
-            return Optional.of(of(after, after.statusSince(), Kind.STATUS, was, revision));
+        if (was != after.status() || before.isUnhealthy() != after.isUnhealthy()) {
+            return Optional.of(of(after, after.statusSince(), Kind.STATUS, was, revision, cause));
         }
         return before.weight() == after.weight()
                 ? Optional.empty()
-                : Optional.of(of(after, now, Kind.WEIGHT, was, revision));
+                : Optional.of(of(after, now, Kind.WEIGHT, was, revision, null));
     }
 
-    /** Returns whether another event has the same kind, status, weight, version and operator. */
+    /** Returns whether another event has the same kind, cause, status, weight, version and operator. */
     public boolean isLike(InstanceChange other) {
-        return kind == other.kind && status == other.status && weight == other.weight
+        return kind == other.kind && cause == other.cause && status == other.status && weight == other.weight
                 && Objects.equals(version, other.version) && Objects.equals(by, other.by);
     }
 
     private static InstanceChange of(RegisteredInstance instance, Instant at, Kind kind,
-            @Nullable InstanceStatus before, long revision) {
+            @Nullable InstanceStatus before, long revision, @Nullable Cause cause) {
         HealthEvaluator.Reason reason = HealthEvaluator.reason(instance);
         return new InstanceChange(instance.key(), at, kind, before, instance.status(), instance.statusSource(),
-                instance.weight(), versionOf(instance), reason.check(), reason.detail(), reason.by(), revision);
+                instance.weight(), versionOf(instance), reason.check(), reason.detail(), reason.by(), revision, cause);
     }
 
     private static @Nullable String versionOf(RegisteredInstance instance) {

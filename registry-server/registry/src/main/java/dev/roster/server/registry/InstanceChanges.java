@@ -80,7 +80,7 @@ final class InstanceChanges {
                 planned.forEach(change -> done.add(at(change, revision)));
                 return revision;
             }
-            RegistryView view = new RegistryView(Outcome.await(store.linearizableView()));
+            RegistryView view = RegistryView.withUnhealthy(Outcome.await(store.linearizableView()));
             present = part.stream().map(instance -> view.findInstance(instance.key())).flatMap(Optional::stream)
                     .filter(filter::matches).toList();
         }
@@ -107,7 +107,7 @@ final class InstanceChanges {
         List<Compare> compares = new ArrayList<>(List.of(guards));
         List<Operation> operations = new ArrayList<>();
         for (Change change : planned) {
-            Key key = RegistryKeys.of(change.before().key());
+            Key key = RegistryKeys.of(change.before());
             RegisteredInstance after = change.after();
             compares.add(Compare.modifiedAt(key, new Revision(change.before().revision())));
             operations.add(after == null

@@ -52,7 +52,11 @@ final class InstanceCount {
 
     /** Returns whether a namespace had reached the limit a moment ago. Definitions count too. */
     boolean isFull(NamespaceName namespace, ReadView view, int most) {
-        KeyRange range = RegistryKeys.all(namespace);
+        return isFull(RegistryKeys.all(namespace), view, most);
+    }
+
+    /** Returns whether a range had reached the limit a moment ago. */
+    boolean isFull(KeyRange range, ReadView view, int most) {
         Instant now = clock.instant();
         Count known = counts.get(range);
         if (known != null && (known.isYoungerThan(BELIEVED, now) || known.leavesRoom(view, most, now))) {

@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the recent history of instances in this member's memory. It is an ordinary store watcher, so no write waits for
  * it, and heartbeats cost it nothing. Call {@link #follow} and {@link #close} from one thread; the rest is thread-safe.
@@ -69,7 +71,8 @@ public final class InstanceHistory implements AutoCloseable {
             close();
             followedSince(clock.instant());
             try {
-                watch = store.watch(List.of(RegistryKeys.all()), asked.join().revision(), new Listener());
+                watch = store.watch(List.of(RegistryKeys.all(), RegistryKeys.unhealthy()), asked.join().revision(),
+                        new Listener());
             } catch (RevisionCompactedException e) {
                 followedSince(null);
             }
@@ -133,13 +136,45 @@ public final class InstanceHistory implements AutoCloseable {
     private final class Listener implements WatchListener {
         @Override
         public void onEvents(Revision revision, List<KeyEvent> events) {
+            Map<Key, KeyEvent> unhealthy = new LinkedHashMap<>();
             for (KeyEvent event : events) {
-                if (!RegistryKeys.isDefinition(event.key())) {
-                    InstanceChange
-                            .between(read(event.previous()), read(event.current()), clock.instant(), revision.value())
-                            .ifPresent(InstanceHistory.this::note);
+                if (RegistryKeys.isUnhealthy(event.key())) {
+                    unhealthy.put(RegistryKeys.of(RegistryKeys.read(event.key())), event);
                 }
             }
+            for (KeyEvent event : events) {
+                if (!RegistryKeys.isUnhealthy(event.key()) && !RegistryKeys.isDefinition(event.key())) {
+                    // One of the two keys replacing the other is one change of the instance.
+                    KeyEvent other = unhealthy.getOrDefault(event.key(), event);
+                    unhealthy.remove(event.key());
+                    record(event.previous() == null ? other.previous() : event.previous(),
+                            event.current() == null ? other.current() : event.current(), revision);
+                }
+            }
+            unhealthy.forEach((instance, event) -> {
+                if (!isRegistered(instance, revision)) {
+                    record(event.previous(), event.current(), revision);
+                }
+            });
+        }
+
+        /** A record that an older member has left beside the recovered instance ends without an event. */
+        private boolean isRegistered(Key instance, Revision revision) {
+            try {
+                return store.viewAt(revision).find(instance).isPresent();
+            } catch (RevisionCompactedException e) {
+                return false;
+            }
+        }
+
+        private void record(@Nullable KeyValue before, @Nullable KeyValue after, Revision revision) {
+            InstanceChange.Cause left = switch (store.causeOf(revision)) {
+                case WRITE -> InstanceChange.Cause.DEREGISTERED;
+                case LEASE_END -> InstanceChange.Cause.EXPIRED;
+                case UNKNOWN -> null;
+            };
+            InstanceChange.between(read(before), read(after), left, clock.instant(), revision.value())
+                    .ifPresent(InstanceHistory.this::note);
         }
 
         @Override

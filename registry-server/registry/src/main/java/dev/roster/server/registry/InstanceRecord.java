@@ -42,6 +42,9 @@ final class InstanceRecord {
 
     /** Writes all but the key and the revision, which the store knows. */
     static Value write(RegisteredInstance instance) {
+        if (instance.isUnhealthy()) {
+            return UnhealthyRecord.write(instance);
+        }
         Registration registration = instance.registration();
         Endpoint endpoint = registration.endpoint();
         Traits traits = registration.traits();
@@ -93,6 +96,9 @@ final class InstanceRecord {
     }
 
     static RegisteredInstance read(KeyValue stored) {
+        if (RegistryKeys.isUnhealthy(stored.key())) {
+            return UnhealthyRecord.read(stored);
+        }
         ValueReader reader = new ValueReader(stored.value(), VERSION);
         try {
             return reader.version() == 1 ? version1(stored, reader) : sinceVersion2(stored, reader);

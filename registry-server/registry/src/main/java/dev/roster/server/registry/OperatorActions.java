@@ -67,7 +67,7 @@ public final class OperatorActions {
     public Changes apply(Caller caller, InstanceKey instance, InstanceAction action) {
         caller.require(Role.EDITOR, instance.service().place());
         ReadView view = Outcome.await(store.linearizableView());
-        RegisteredInstance present = new RegistryView(view).findInstance(instance)
+        RegisteredInstance present = RegistryView.withUnhealthy(view).findInstance(instance)
                 .orElseThrow(() -> new InstanceNotFoundException(instance));
         return changes.apply(view.revision().value(), List.of(present), InstanceFilter.EVERY, action);
     }
@@ -101,12 +101,12 @@ public final class OperatorActions {
             InstanceFilter filter) {
         if (filter instanceof InstanceFilter.Listed listed) {
             caller.require(Role.EDITOR, listed.service().place());
-            RegistryView registry = new RegistryView(view);
+            RegistryView registry = RegistryView.withUnhealthy(view);
             return listed.ids().stream().sorted()
                     .map(id -> registry.findInstance(new InstanceKey(listed.service(), id)))
                     .flatMap(Optional::stream).filter(listed::matches).toList();
         }
-        List<RegisteredInstance> chosen = new RegistryView(view).instances(namespace,
+        List<RegisteredInstance> chosen = RegistryView.withUnhealthy(view).instances(namespace,
                 instance -> filter.matches(instance)
                         && caller.may(Role.EDITOR, instance.key().service().place()),
                 MAX_INSTANCES + 1);

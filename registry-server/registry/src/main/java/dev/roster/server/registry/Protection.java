@@ -13,12 +13,15 @@ import java.util.Collection;
  */
 public record Protection(double threshold, int healthy, int serving) {
 
-    /** Counts the instances of a service, except failover instances, which say nothing about local checks. */
+    /**
+     * Counts the instances of a service, except failover instances, which say nothing about local checks, and
+     * unhealthy records, which callers never get.
+     */
     public static Protection of(ServiceDefinition definition, Collection<RegisteredInstance> instances) {
         int healthy = 0;
         int serving = 0;
         for (RegisteredInstance instance : instances) {
-            if (FailoverInstances.isStandIn(instance)) {
+            if (FailoverInstances.isStandIn(instance) || instance.isUnhealthy()) {
                 continue;
             }
             InstanceStatus status = instance.status();

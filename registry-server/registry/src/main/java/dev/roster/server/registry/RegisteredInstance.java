@@ -21,12 +21,34 @@ import org.jspecify.annotations.Nullable;
  * @param healthySince when it last became healthy; the registration time if it never was
  * @param stability its recent health changes
  * @param revision store revision of the last change of anything here
+ * @param failing empty unless this is an {@linkplain #isUnhealthy unhealthy record}
  */
 public record RegisteredInstance(InstanceKey key, Registration registration, List<CheckState> checks,
         OperatorOverrides interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
-        Stability stability, long revision) {
+        Stability stability, long revision, List<FailingIndicator> failing) {
+
     public RegisteredInstance {
         checks = List.copyOf(checks);
+        failing = List.copyOf(failing);
+    }
+
+    /** Creates an instance that is not an unhealthy record. */
+    public RegisteredInstance(InstanceKey key, Registration registration, List<CheckState> checks,
+            OperatorOverrides interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
+            Stability stability, long revision) {
+        this(key, registration, checks, interventions, registeredAt, statusSince, healthySince, stability, revision,
+                List.of());
+    }
+
+    /** Returns whether it has reported failing indicators, and is therefore stored where no lookup finds it. */
+    public boolean isUnhealthy() {
+        return !failing.isEmpty();
+    }
+
+    /** Returns a copy with other failing indicators. */
+    RegisteredInstance failing(List<FailingIndicator> other) {
+        return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,
+                stability, revision, other);
     }
 
     /** Returns a newly registered instance, with its checks in their initial state. */
@@ -117,7 +139,8 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     /** Returns a copy with other operator overrides. */
     RegisteredInstance with(OperatorOverrides other, Instant now) {
         return dated(
-                new RegisteredInstance(key, registration, checks, other, registeredAt, now, now, stability, revision));
+                new RegisteredInstance(key, registration, checks, other, registeredAt, now, now, stability, revision,
+                        failing));
     }
 
     /** Returns whether it was flapping and has been stable long enough to return. */
@@ -138,7 +161,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     /** Returns a copy with another revision. */
     RegisteredInstance at(long atRevision) {
         return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,
-                stability, atRevision);
+                stability, atRevision, failing);
     }
 
     /** Counts a health change for flap detection, unless the host is in maintenance. */
@@ -156,19 +179,22 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         boolean becameHealthy = changed.status().isHealthy() && !status().isHealthy();
         return new RegisteredInstance(key, changed.registration, changed.checks, changed.interventions,
                 changed.registeredAt, same ? statusSince : changed.statusSince,
-                becameHealthy ? changed.healthySince : healthySince, changed.stability, revision);
+                becameHealthy ? changed.healthySince : healthySince, changed.stability, revision, changed.failing);
     }
 
     private record Verdict(InstanceStatus status, StatusSource source) {}
 
-    /** Precedence: maintenance, operator override, flapping, then the instance's own status and checks. */
+    /**
+     * Precedence: maintenance, operator override, flapping, then the instance's own status and checks. No override
+     * makes an unhealthy record healthy, since it gets no traffic anyway.
+     */
     private Verdict verdict() {
         if (interventions.maintenance() != null) {
             return new Verdict(InstanceStatus.OUT_OF_SERVICE, StatusSource.MAINTENANCE);
         }
         OperatorOverride override = interventions.override();
         InstanceStatus decided = override == null ? null : override.status();
-        if (decided != null) {
+        if (decided != null && !(decided.isHealthy() && isUnhealthy())) {
             return new Verdict(decided, StatusSource.OVERRIDDEN);
         }
         Verdict own = own();

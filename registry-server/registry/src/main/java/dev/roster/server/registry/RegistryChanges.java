@@ -28,7 +28,20 @@ public final class RegistryChanges {
         return RegistryKeys.all();
     }
 
-    /** Returns which service a key of {@link #everything} is of. */
+    /** Returns the range to watch for unhealthy records. Never use them to route traffic. */
+    public static KeyRange unhealthy() {
+        return RegistryKeys.unhealthy();
+    }
+
+    /** Decodes an instance or an unhealthy record; null for any other key, or none. */
+    public static @Nullable RegisteredInstance read(@Nullable KeyValue stored) {
+        return stored != null && (RegistryKeys.isUnhealthy(stored.key())
+                || (RegistryKeys.all().contains(stored.key()) && !RegistryKeys.isDefinition(stored.key())))
+                        ? InstanceRecord.read(stored)
+                        : null;
+    }
+
+    /** Returns which service a key of {@link #everything} or {@link #unhealthy} is of. */
     public static ServiceKey service(Key key) {
         return RegistryKeys.service(key);
     }

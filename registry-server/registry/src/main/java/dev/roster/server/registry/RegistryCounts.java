@@ -28,6 +28,7 @@ public final class RegistryCounts {
     private volatile Counts counts = new Counts(0, 0, 0, Map.of(), Set.of());
     private final Map<ServiceKey, OfService> services = new HashMap<>();
     private @Nullable Revision counted;
+    private volatile long unhealthy;
 
     /** Registers the gauges, which show the last count. */
     public RegistryCounts(Store store, MeterRegistry meters) {
@@ -39,6 +40,8 @@ public final class RegistryCounts {
                 .register(meters);
         Gauge.builder("roster.registry.instances.flapping", this, census -> census.counts.flapping())
                 .description("Instances that stay out because they change too often").register(meters);
+        Gauge.builder("roster.registry.instances.unhealthy", this, census -> census.unhealthy)
+                .description("Instances that report failing health indicators").register(meters);
         Gauge.builder("roster.registry.instances.duplicate", this, census -> census.counts.duplicates())
                 .description("Instances that have the host and port of another one of the same service")
                 .register(meters);
@@ -61,6 +64,7 @@ public final class RegistryCounts {
         RegistryView registry = new RegistryView(view);
         Set<ServiceKey> changed = changedSinceTheLastCount(view);
         counted = null;
+        unhealthy = view.count(RegistryKeys.unhealthy());
         if (changed == null) {
             services.clear();
             registry.forEachService(this::note);

@@ -48,6 +48,24 @@ public abstract sealed class RegistryException extends RuntimeException {
         }
     }
 
+    /** An instance that takes traffic cannot be replaced by an unhealthy record; it has to drain first. */
+    public static final class InstanceServingException extends RegistryException {
+        private static final long serialVersionUID = 1L;
+
+        InstanceServingException(InstanceKey instance) {
+            super("Instance " + instance + " is registered as healthy. Drain it, then report it as unhealthy");
+        }
+    }
+
+    /** A service that has instances cannot be retired. */
+    public static final class ServiceInUseException extends RegistryException {
+        private static final long serialVersionUID = 1L;
+
+        ServiceInUseException(ServiceKey service) {
+            super("Service " + service + " has instances. Stop or remove them, then retire it");
+        }
+    }
+
     /** The namespace has as many instances as the operators allow. */
     public static final class NamespaceFullException extends RegistryException {
         private static final long serialVersionUID = 1L;

@@ -9,12 +9,55 @@ final class RegistryKeys {
     private static final String ROOT = "registry/";
     private static final String REPORTS = "registry-reports/";
     private static final String HOSTS = "registry-hosts/";
+    private static final String UNHEALTHY = "registry-unhealthy/";
+    private static final String KNOWN = "registry-known/";
     private static final char BEFORE_ID = '!';
+
+    private static final Key UNHEALTHY_PREFIX = Key.of(UNHEALTHY);
 
     private RegistryKeys() {}
 
     static Key of(InstanceKey instance) {
         return Key.of(service(instance.service()) + instance.id());
+    }
+
+    /** Returns the key under which an instance is stored. */
+    static Key of(RegisteredInstance instance) {
+        return instance.isUnhealthy() ? unhealthy(instance.key()) : of(instance.key());
+    }
+
+    /** Returns the key of an instance's unhealthy record. */
+    static Key unhealthy(InstanceKey instance) {
+        return Key.of(service(UNHEALTHY, instance.service()) + instance.id());
+    }
+
+    static KeyRange unhealthy(ServiceKey service) {
+        return KeyRange.prefix(service(UNHEALTHY, service));
+    }
+
+    static KeyRange unhealthy(NamespaceName namespace) {
+        return KeyRange.prefix(UNHEALTHY + namespace + '/');
+    }
+
+    static KeyRange unhealthy() {
+        return KeyRange.prefix(UNHEALTHY);
+    }
+
+    static boolean isUnhealthy(Key key) {
+        return key.startsWith(UNHEALTHY_PREFIX);
+    }
+
+    /** Returns the key that exists from a service's first instance until it is retired. */
+    static Key known(ServiceKey service) {
+        return Key.of(service(KNOWN, service));
+    }
+
+    static KeyRange known(NamespaceName namespace) {
+        return KeyRange.prefix(KNOWN + namespace + '/');
+    }
+
+    static KeyRange known() {
+        return KeyRange.prefix(KNOWN);
     }
 
     /** Returns the key of the definition of a service, which comes before those of its instances. */
@@ -92,8 +135,9 @@ final class RegistryKeys {
     }
 
     private static ServiceKey service(String text) {
-        int namespaceEnd = text.indexOf('/', ROOT.length());
-        return new ServiceKey(new NamespaceName(text.substring(ROOT.length(), namespaceEnd)),
+        int namespaceStart = text.indexOf('/') + 1;
+        int namespaceEnd = text.indexOf('/', namespaceStart);
+        return new ServiceKey(new NamespaceName(text.substring(namespaceStart, namespaceEnd)),
                 new ServiceName(text.substring(namespaceEnd + 1, text.indexOf(BEFORE_ID, namespaceEnd + 1))));
     }
 
@@ -102,6 +146,10 @@ final class RegistryKeys {
     }
 
     private static String service(ServiceKey service) {
-        return namespace(service.namespace()) + service.name() + BEFORE_ID;
+        return service(ROOT, service);
+    }
+
+    private static String service(String prefix, ServiceKey service) {
+        return prefix + service.namespace() + '/' + service.name() + BEFORE_ID;
     }
 }

@@ -8,20 +8,60 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The registry at one revision. Does no access check. Thread-safe, and valid as long as its store view. */
 public final class RegistryView {
-    private final ReadView view;
+    private static final Comparator<RegisteredInstance> BY_KEY = Comparator
+            .comparing((RegisteredInstance instance) -> instance.key().service().name())
+            .thenComparing(instance -> instance.key().id());
 
+    private final ReadView view;
+    private final boolean withUnhealthy;
+
+    /** Creates the view that callers of services get: without unhealthy records. */
     public RegistryView(ReadView view) {
+        this(view, false);
+    }
+
+    private RegistryView(ReadView view, boolean withUnhealthy) {
         this.view = view;
+        this.withUnhealthy = withUnhealthy;
+    }
+
+    /**
+     * Creates the view for people, in which {@link #findInstance}, {@link #service(ServiceKey)}, {@link #instances} and
+     * {@link #namespaces} include unhealthy records. Never use it to route traffic.
+     */
+    public static RegistryView withUnhealthy(ReadView view) {
+        return new RegistryView(view, true);
+    }
+
+    /** Returns whether a service is defined, or has had an instance and was not retired. */
+    boolean isKnown(ServiceKey key) {
+        return view.find(RegistryKeys.known(key)).isPresent() || firstService(RegistryKeys.all(key)).isPresent()
+                || firstService(RegistryKeys.unhealthy(key)).isPresent();
+    }
+
+    /** Adds the unhealthy records of a range to its instances, except where the instance is registered as well. */
+    private List<RegisteredInstance> merged(List<RegisteredInstance> instances, KeyRange unhealthy,
+            Predicate<RegisteredInstance> filter) {
+        List<RegisteredInstance> records = view.read(unhealthy, Integer.MAX_VALUE).keys().stream()
+                .map(InstanceRecord::read)
+                .filter(record -> filter.test(record) && view.find(RegistryKeys.of(record.key())).isEmpty()).toList();
+        return records.isEmpty()
+                ? instances
+                : Stream.concat(instances.stream(), records.stream()).sorted(BY_KEY).toList();
     }
 
     /** Returns the store revision that is shown. */
@@ -31,7 +71,9 @@ public final class RegistryView {
 
     /** Returns an instance, if it is registered. */
     public Optional<RegisteredInstance> findInstance(InstanceKey key) {
-        return view.find(RegistryKeys.of(key)).map(InstanceRecord::read);
+        return view.find(RegistryKeys.of(key))
+                .or(() -> withUnhealthy ? view.find(RegistryKeys.unhealthy(key)) : Optional.empty())
+                .map(InstanceRecord::read);
     }
 
     /** Returns the definition of a service, if it has one. */
@@ -46,7 +88,12 @@ public final class RegistryView {
 
     /** Returns a service with all its instances; one that does not exist is empty, not absent. */
     public RegisteredService service(ServiceKey key) {
-        return service(key, revision(), view.read(RegistryKeys.all(key), Integer.MAX_VALUE).keys());
+        RegisteredService service = service(key, revision(),
+                view.read(RegistryKeys.all(key), Integer.MAX_VALUE).keys());
+        return withUnhealthy
+                ? new RegisteredService(key, revision(), service.defined(),
+                        merged(service.instances(), RegistryKeys.unhealthy(key), _ -> true))
+                : service;
     }
 
     /** Decodes a service from all its keys. */
@@ -71,29 +118,38 @@ public final class RegistryView {
                 .forEach(stored -> consumer.accept(InstanceRecord.read(stored)));
     }
 
+    /** Visits every unhealthy record of every namespace, also one whose instance is registered as well. */
+    public void forEachUnhealthy(Consumer<RegisteredInstance> consumer) {
+        view.read(RegistryKeys.unhealthy(), Integer.MAX_VALUE).keys()
+                .forEach(stored -> consumer.accept(InstanceRecord.read(stored)));
+    }
+
     /** Visits every service of every namespace. */
     public void forEachService(Consumer<RegisteredService> consumer) {
+        serviceKeys().forEach(service -> consumer.accept(service(service)));
+    }
+
+    /** Returns every service that has an instance or a definition, in all namespaces. */
+    List<ServiceKey> serviceKeys() {
+        List<ServiceKey> services = new ArrayList<>();
         KeyRange rest = RegistryKeys.all();
         Optional<ServiceKey> next = firstService(rest);
         while (next.isPresent()) {
             ServiceKey service = next.get();
-            consumer.accept(service(service));
+            services.add(service);
             rest = behind(rest, service);
             next = firstService(rest);
         }
+        return services;
     }
 
-    /** Visits every service that has a definition but no instance, in all namespaces. */
+    /** Visits every service that has a definition but no instance, healthy or not, in all namespaces. */
     void forEachEmptyService(Consumer<DefinedService> consumer) {
-        KeyRange rest = RegistryKeys.all();
-        Optional<ServiceKey> next = firstService(rest);
-        while (next.isPresent()) {
-            ServiceKey service = next.get();
-            if (view.read(RegistryKeys.instances(service), 1).keys().isEmpty()) {
+        for (ServiceKey service : serviceKeys()) {
+            if (firstService(RegistryKeys.instances(service)).isEmpty()
+                    && firstService(RegistryKeys.unhealthy(service)).isEmpty()) {
                 findDefinition(service).ifPresent(consumer);
             }
-            rest = behind(rest, service);
-            next = firstService(rest);
         }
     }
 
@@ -104,9 +160,12 @@ public final class RegistryView {
      */
     public List<RegisteredInstance> instances(NamespaceName namespace, Predicate<RegisteredInstance> filter,
             int limit) {
-        return view.read(RegistryKeys.all(namespace), Integer.MAX_VALUE).keys().stream()
+        List<RegisteredInstance> instances = view.read(RegistryKeys.all(namespace), Integer.MAX_VALUE).keys().stream()
                 .filter(stored -> !RegistryKeys.isDefinition(stored.key())).map(InstanceRecord::read)
                 .filter(filter).limit(limit).toList();
+        return withUnhealthy
+                ? merged(instances, RegistryKeys.unhealthy(namespace), filter).stream().limit(limit).toList()
+                : instances;
     }
 
     /**
@@ -144,18 +203,26 @@ public final class RegistryView {
                 service.protection());
     }
 
-    /** Returns the namespaces that hold a service. */
+    /** Returns the namespaces that hold a service; in the view for people, also one that is unhealthy or lost. */
     public SortedSet<NamespaceName> namespaces() {
         SortedSet<NamespaceName> namespaces = new TreeSet<>();
-        KeyRange rest = RegistryKeys.all();
+        addNamespaces(RegistryKeys.all(), RegistryKeys::all, namespaces);
+        if (withUnhealthy) {
+            addNamespaces(RegistryKeys.unhealthy(), RegistryKeys::unhealthy, namespaces);
+            addNamespaces(RegistryKeys.known(), RegistryKeys::known, namespaces);
+        }
+        return namespaces;
+    }
+
+    private void addNamespaces(KeyRange all, Function<NamespaceName, KeyRange> part, Set<NamespaceName> namespaces) {
+        KeyRange rest = all;
         Optional<ServiceKey> next = firstService(rest);
         while (next.isPresent()) {
             NamespaceName namespace = next.get().namespace();
             namespaces.add(namespace);
-            rest = behind(rest, RegistryKeys.all(namespace));
+            rest = behind(rest, part.apply(namespace));
             next = firstService(rest);
         }
-        return namespaces;
     }
 
     private Optional<ServiceKey> firstService(KeyRange range) {

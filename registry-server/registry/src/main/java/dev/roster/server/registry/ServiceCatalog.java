@@ -9,9 +9,9 @@ import dev.roster.server.registry.RegistryException.ServiceFullException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
@@ -23,9 +23,11 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,7 +78,7 @@ public final class ServiceCatalog {
     private final InstantSource clock;
     private final InstanceLeases leases;
     private final RegistryRules rules;
-    private final InstanceCount instanceCount;
+    private final RegistrationLimits limits;
     private final Heartbeats heartbeats;
     private final InstanceUpdates updates;
 
@@ -94,7 +96,7 @@ public final class ServiceCatalog {
      */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules) {
         this.rules = rules;
-        this.instanceCount = new InstanceCount(clock);
+        this.limits = new RegistrationLimits(rules, clock);
         this.store = store;
         this.clock = clock;
         this.leases = new InstanceLeases(store, clock, random);
@@ -195,26 +197,23 @@ public final class ServiceCatalog {
 
     /** Reads the current state, and rejects a new instance that would exceed a limit. */
     private Seen look(ReadView view, InstanceKey instance, Registration registration) {
-        Seen seen = new Seen(view.find(RegistryKeys.of(instance)).orElse(null),
-                view.find(hostOf(instance, registration)).orElse(null));
-        if (seen.instance() == null) {
-            checkRoom(instance.service(), view);
+        KeyValue present = view.find(RegistryKeys.of(instance)).orElse(null);
+        if (present == null) {
+            limits.checkInstance(instance.service(), view);
         }
-        return seen;
+        return seen(view, instance, present, view.find(hostOf(instance, registration)).orElse(null));
+    }
+
+    /** Only a new instance can replace an unhealthy record, or be the first of its service. */
+    private Seen seen(ReadView view, InstanceKey instance, @Nullable KeyValue present, @Nullable KeyValue host) {
+        return present != null
+                ? new Seen(present, host, null, null)
+                : new Seen(null, host, view.find(RegistryKeys.unhealthy(instance)).orElse(null),
+                        limits.remember(instance.service(), view).orElse(null));
     }
 
     private static Key hostOf(InstanceKey instance, Registration registration) {
         return RegistryKeys.ofHost(instance.service().namespace(), registration.endpoint().host());
-    }
-
-    private void checkRoom(ServiceKey service, ReadView view) {
-        if (instanceCount.isFull(service, view, MAX_INSTANCES)) {
-            throw new ServiceFullException(service);
-        }
-        int most = Math.min(rules.maxInstances(), NamespaceQuota.of(view, service.namespace()).instances());
-        if (instanceCount.isFull(service.namespace(), view, most)) {
-            throw new NamespaceFullException(service.namespace(), most);
-        }
     }
 
     /**
@@ -245,15 +244,27 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Removes an instance at once.
+     * Removes an instance or its unhealthy record at once.
      *
      * @return the store revision of the removal
      * @throws InstanceNotFoundException if it is not registered
      */
     public long deregister(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
-        GuardedWrite.Changed removed = GuardedWrite.change(store, instance,
-                _ -> new DeleteKeys(RegistryKeys.of(instance)));
+        Key key = RegistryKeys.of(instance);
+        Key unhealthy = RegistryKeys.unhealthy(instance);
+        GuardedWrite.Changed removed;
+        try {
+            removed = GuardedWrite.change(store, instance, key, _ -> store.view().find(unhealthy).isEmpty()
+                    ? new DeleteKeys(key)
+                    : Txn.of(new DeleteKeys(key), new DeleteKeys(unhealthy)));
+        } catch (InstanceNotFoundException e) {
+            // The first attempt has waited for the replica, so it is current.
+            if (store.view().find(unhealthy).isEmpty()) {
+                throw e;
+            }
+            removed = GuardedWrite.change(store, instance, unhealthy, _ -> new DeleteKeys(unhealthy));
+        }
         leases.abandon(removed.before().lease());
         return Objects.requireNonNull(removed.revision()).value();
     }
@@ -331,8 +342,9 @@ public final class ServiceCatalog {
         return new RegistryView(store.view());
     }
 
-    /** The stored keys of the instance and of its host's maintenance. */
-    private record Seen(@Nullable KeyValue instance, @Nullable KeyValue host) {}
+    /** The stored keys that a registration depends on, and the write that remembers a new service. */
+    private record Seen(@Nullable KeyValue instance, @Nullable KeyValue host, @Nullable KeyValue unhealthy,
+            @Nullable Operation remember) {}
 
     /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
@@ -342,14 +354,10 @@ public final class ServiceCatalog {
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
         InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl());
-        Operation write = new PutKey(key, value, lease.id());
-        Operation[] changes = removed == null
-                ? new Operation[]{write}
-                : new Operation[]{write, new DeleteKeys(removed)};
+        Txn txn = transaction(new PutKey(key, value, lease.id()), hostOf(which, registration), seen, removed);
         TxnResult result;
         try {
-            result = Outcome.await(store.commit(
-                    GuardedWrite.ifUnchanged(key, seen.instance(), hostOf(which, registration), seen.host(), changes)));
+            result = Outcome.await(store.commit(txn));
         } catch (LeaseNotFoundException e) {
             // If the grant was rejected, throw its cause. Otherwise the lease expired meanwhile: retry.
             Outcome.await(lease.granted());
@@ -357,16 +365,39 @@ public final class ServiceCatalog {
         }
         if (!result.succeeded()) {
             leases.giveBack(lease);
-            return new Attempt(null, new Seen(GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
+            ReadView view = seen.unhealthy() == null ? store.view() : Outcome.await(store.linearizableView());
+            return new Attempt(null,
+                    seen(view, which, GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
         }
         if (leases.hasEnded(lease)) {
             return new Attempt(null, seen);
         }
-        KeyValue replaced = seen.instance();
+        KeyValue replaced = seen.instance() == null ? seen.unhealthy() : seen.instance();
         if (replaced != null && !replaced.lease().equals(lease.id())) {
             leases.abandon(replaced.lease());
         }
         return new Attempt(new Registered(instance.at(result.revision().value()), replaced != null), seen);
+    }
+
+    /** Writes if the keys are as seen, and otherwise reads those of the instance and its host. */
+    private static Txn transaction(PutKey write, Key host, Seen seen, @Nullable Key removed) {
+        List<Compare> compares = new ArrayList<>(3);
+        compares.add(GuardedWrite.unchanged(write.key(), seen.instance()));
+        compares.add(GuardedWrite.unchanged(host, seen.host()));
+        List<Operation> changes = new ArrayList<>(4);
+        changes.add(write);
+        if (removed != null) {
+            changes.add(new DeleteKeys(removed));
+        }
+        KeyValue unhealthy = seen.unhealthy();
+        if (unhealthy != null) {
+            compares.add(GuardedWrite.unchanged(unhealthy.key(), unhealthy));
+            changes.add(new DeleteKeys(unhealthy.key()).withoutPrevious());
+        }
+        if (seen.remember() != null) {
+            changes.add(seen.remember());
+        }
+        return new Txn(compares, changes, List.of(GuardedWrite.read(write.key()), GuardedWrite.read(host)));
     }
 
     private RegisteredInstance registered(InstanceKey key, Seen seen, Registration registration) {
@@ -377,7 +408,9 @@ public final class ServiceCatalog {
                 ? RegisteredInstance.of(key, registration, now)
                 : InstanceRecord.read(before).registeredAgain(registration, now,
                         new RegistryView(store.view()).flapRules(key.service()));
-        return instance.with(instance.interventions().during(host == null ? null : HostRecord.read(host)), now);
+        KeyValue unhealthy = seen.unhealthy();
+        OperatorOverrides overrides = (unhealthy == null ? instance : InstanceRecord.read(unhealthy)).interventions();
+        return instance.with(overrides.during(host == null ? null : HostRecord.read(host)), now);
     }
 
     /**

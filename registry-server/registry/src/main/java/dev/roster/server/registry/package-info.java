@@ -15,7 +15,10 @@
  *   <li>{@code <service>!<id>} an instance, attached to a lease of its own unless it is persistent.
  * </ul> and beside it {@code registry-hosts/<namespace>/<host>} as long as a host is in maintenance, and
  * {@code registry-reports/<namespace>/<service>!<id>!<check>}, empty and attached to a lease, while a check's report is
- * valid.
+ * valid. {@code registry-unhealthy/<namespace>/<service>!<id>} takes the place of an
+ * {@linkplain dev.roster.server.registry.UnhealthyInstances unhealthy instance}, and
+ * {@code registry-known/<namespace>/<service>!} marks a {@linkplain dev.roster.server.registry.KnownServices service
+ * that has had an instance}.
  *
  * <p>The byte before the id is an exclamation mark because it sorts before every character of a name: so the order of
  * keys is the order of service names ({@code orders} before {@code orders-archive}) and a page of services needs no

@@ -13,6 +13,7 @@ import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.ServiceHealth.Distribution;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,6 +175,7 @@ class HealthSurveyTest {
         seen.addAll(names(page));
         assertThat(page.more()).isTrue();
         catalog.deregister(EDITOR, key("s10", "a"));
+        new KnownServices(local.store, new SimpleMeterRegistry()).retire(EDITOR, key("s10", "a").service());
         while (page.more()) {
             page = survey.list(READER, NAMESPACE, question, 10, question.position(page.services().getLast()));
             seen.addAll(names(page));

@@ -82,6 +82,9 @@ public interface Store {
      */
     CompletableFuture<Set<LeaseId>> keepAlive(Collection<LeaseId> ids);
 
+    /** Returns what created a revision that this replica has reached. */
+    RevisionCause causeOf(Revision revision);
+
     /** Returns a lease, if this member's replica has it. */
     Optional<Lease> findLease(LeaseId id);
 

@@ -5,6 +5,7 @@ import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceCatalog;
@@ -35,9 +36,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}/services/{service}/instances/{id}")
 final class InstanceController {
     private final ServiceCatalog catalog;
+    private final Discovery discovery;
     private final ReadFence fence;
 
-    InstanceController(ServiceCatalog catalog, ReadFence fence) {
+    InstanceController(ServiceCatalog catalog, Discovery discovery, ReadFence fence) {
+        this.discovery = discovery;
         this.catalog = catalog;
         this.fence = fence;
     }
@@ -83,7 +86,7 @@ final class InstanceController {
         long revision = fence.await(options.linearizable(), options.minRevision());
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
-                .body(RegistryRecords.instance(catalog.getInstance(caller, key)));
+                .body(RegistryRecords.instanceFor(caller, discovery.inspect(caller, key)));
     }
 
     private static InstanceKey key(String namespace, String service, String id) {

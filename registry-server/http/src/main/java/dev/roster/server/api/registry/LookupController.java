@@ -80,7 +80,9 @@ final class LookupController {
         InstancePage page = discovery.list(caller, key, wanted, query.limit(), from);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(page.revision()))
-                .body(new Page<>(page.revision(), page.instances().stream().map(RegistryRecords::instance).toList(),
+                .body(new Page<>(page.revision(),
+                        page.instances().stream().map(instance -> RegistryRecords.instanceFor(caller, instance))
+                                .toList(),
                         next(page)));
     }
 

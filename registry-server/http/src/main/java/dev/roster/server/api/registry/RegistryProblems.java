@@ -7,9 +7,11 @@ import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.RegistryException.CheckNotFoundException;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
+import dev.roster.server.registry.RegistryException.InstanceServingException;
 import dev.roster.server.registry.RegistryException.NamespaceFullException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.RegistryException.ServiceFullException;
+import dev.roster.server.registry.RegistryException.ServiceInUseException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
 import dev.roster.server.registry.ServiceCatalog;
@@ -37,6 +39,8 @@ final class RegistryProblems implements ProblemMapping<RegistryException> {
             case NamespaceFullException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has " + e.maxInstances()
                         + " instances, which is the most that it may have by its quota and roster.registry.max-instances-per-namespace");
+            case InstanceServingException _,ServiceInUseException _ -> ProblemReport.of(ProblemKind.CONFLICT,
+                    String.valueOf(exception.getMessage()));
             case TooManyHostsException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has "
                         + HostMaintenances.MAX_HOSTS + " hosts in maintenance, which is the most that it may have");

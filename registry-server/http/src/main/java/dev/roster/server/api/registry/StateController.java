@@ -6,6 +6,7 @@ import dev.roster.api.registry.StatusRequest;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.InstanceAction;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
@@ -14,7 +15,6 @@ import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
@@ -46,16 +46,16 @@ final class StateController {
 
     private final InstanceStates states;
     private final OperatorActions actions;
-    private final ServiceCatalog catalog;
+    private final Discovery discovery;
     private final Drains drains;
     private final ChangeAudit audit;
     private final InstantSource clock;
 
-    StateController(InstanceStates states, OperatorActions actions, ServiceCatalog catalog, Drains drains,
+    StateController(InstanceStates states, OperatorActions actions, Discovery discovery, Drains drains,
             ChangeAudit audit, InstantSource clock) {
         this.states = states;
         this.actions = actions;
-        this.catalog = catalog;
+        this.discovery = discovery;
         this.drains = drains;
         this.audit = audit;
         this.clock = clock;
@@ -111,7 +111,7 @@ final class StateController {
                 InstanceAction.Amend.drain(reason, caller.name(), clock.instant()));
         audit.record(caller, changes);
         RegisteredInstance after = changes.changes().isEmpty() ? null : changes.changes().getFirst().after();
-        return after == null ? catalog.getInstance(caller, key) : after;
+        return after == null ? discovery.inspect(caller, key) : after;
     }
 
     private static boolean isOverride(@Nullable String override) {

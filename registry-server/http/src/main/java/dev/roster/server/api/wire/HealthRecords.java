@@ -29,13 +29,17 @@ public final class HealthRecords {
 
     /** Returns the health issue of a service, null if it has none. */
     public static @Nullable ServiceConcern concern(@Nullable HealthIssue concern) {
-        return concern == null
-                ? null
-                : new ServiceConcern(ConcernKind.valueOf(concern.kind().name()), concern.instances(), concern.total(),
-                        concern.check(), concern.detail(), concern.by(), concern.since(),
-                        concern.shared().stream().map(trait -> new SharedTrait(
-                                TraitKind.valueOf(trait.kind().name()), trait.value())).toList(),
-                        concern.text());
+        if (concern == null) {
+            return null;
+        }
+        // A flag instead of another constant, which released clients could not read.
+        boolean lost = concern.kind() == HealthIssue.Kind.LOST;
+        return new ServiceConcern(lost ? ConcernKind.NO_INSTANCE : ConcernKind.valueOf(concern.kind().name()),
+                concern.instances(), concern.total(),
+                concern.check(), concern.detail(), concern.by(), concern.since(),
+                concern.shared().stream().map(trait -> new SharedTrait(
+                        TraitKind.valueOf(trait.kind().name()), trait.value())).toList(),
+                concern.text(), lost ? Boolean.TRUE : null);
     }
 
     /** Returns whether a service needs attention. */

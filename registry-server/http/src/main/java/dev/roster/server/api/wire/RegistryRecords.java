@@ -3,6 +3,7 @@ package dev.roster.server.api.wire;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.Check;
 import dev.roster.api.registry.CheckStatus;
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.api.registry.FlapRules;
 import dev.roster.api.registry.GrpcProbe;
 import dev.roster.api.registry.HostMaintenance;
@@ -42,16 +43,29 @@ import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog.ServicePage;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.Traits;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the registry to API records. */
 public final class RegistryRecords {
     private RegistryRecords() {}
 
-    /** Returns an instance. */
+    /** Returns an instance, without the messages of its failing indicators. */
     public static Instance instance(RegisteredInstance instance) {
+        return instance(instance, false);
+    }
+
+    /** Returns an instance, with the messages of its failing indicators if the caller is an editor of its service. */
+    public static Instance instanceFor(Caller caller, RegisteredInstance instance) {
+        return instance(instance,
+                instance.isUnhealthy() && caller.may(Role.EDITOR, instance.key().service().place()));
+    }
+
+    private static Instance instance(RegisteredInstance instance, boolean withMessages) {
         InstanceKey key = instance.key();
         ServiceKey service = key.service();
         Registration registration = instance.registration();
@@ -64,7 +78,13 @@ public final class RegistryRecords {
                 traits.version(), List.copyOf(traits.tags()), instance.weight(), instance.metadata(),
                 instance.checks().stream().map(RegistryRecords::check).toList(),
                 override(instance.interventions().override()), maintenance(instance.interventions().maintenance()),
-                instance.registeredAt(), instance.revision(), origin(registration.origin()));
+                instance.registeredAt(), instance.revision(), origin(registration.origin()),
+                instance.isUnhealthy() ? failing(instance, withMessages) : null);
+    }
+
+    private static List<FailingIndicator> failing(RegisteredInstance instance, boolean withMessages) {
+        return instance.failing().stream().map(indicator -> new FailingIndicator(indicator.name(),
+                withMessages && !indicator.message().isEmpty() ? indicator.message() : null)).toList();
     }
 
     private static @Nullable InstanceOrigin origin(@Nullable Origin origin) {
@@ -90,11 +110,21 @@ public final class RegistryRecords {
      * @param expiryHeld whether self-preservation is active
      */
     public static ServiceInstances selected(SelectedService selected, boolean expiryHeld) {
+        return selected(selected, expiryHeld, RegistryRecords::instance);
+    }
+
+    /** Returns a service with its unhealthy instances, as far as the caller may see them. */
+    public static ServiceInstances inspected(Caller caller, SelectedService selected, boolean expiryHeld) {
+        return selected(selected, expiryHeld, instance -> instanceFor(caller, instance));
+    }
+
+    private static ServiceInstances selected(SelectedService selected, boolean expiryHeld,
+            Function<RegisteredInstance, Instance> record) {
         RegisteredService service = selected.service();
         ServiceKey key = service.key();
         return new ServiceInstances(key.namespace().value(), key.name().value(), service.revision(),
                 definition(service.defined()), protection(selected.protection(), expiryHeld),
-                selected.instances().stream().map(RegistryRecords::instance).toList());
+                selected.instances().stream().map(record).toList());
     }
 
     /**
@@ -220,11 +250,13 @@ public final class RegistryRecords {
     /** Returns what happened to an instance. */
     public static InstanceChange change(dev.roster.server.registry.InstanceChange change) {
         dev.roster.server.registry.InstanceStatus before = change.before();
+        dev.roster.server.registry.InstanceChange.Cause cause = change.cause();
         return new InstanceChange(change.at(), change.key().id().value(),
                 InstanceChange.Kind.valueOf(change.kind().name()),
                 before == null ? null : status(before), status(change.status()), source(change.source()),
                 change.weight(),
-                change.version(), change.check(), change.detail(), change.by(), change.revision());
+                change.version(), change.check(), change.detail(), change.by(), change.revision(),
+                cause == null ? null : InstanceChange.Cause.valueOf(cause.name()));
     }
 
     /** Returns a status. */

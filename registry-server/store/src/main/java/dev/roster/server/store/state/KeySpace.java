@@ -21,6 +21,7 @@ import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
@@ -48,6 +49,7 @@ final class KeySpace implements StateMachine {
     private final HistoryLimits limits;
     private final List<ApplyListener> listeners = new CopyOnWriteArrayList<>();
     private volatile Contents contents;
+    private volatile LeaseEnds leaseEnds = new LeaseEnds(Revision.ZERO);
 
     KeySpace() {
         this(HistoryLimits.DEFAULT);
@@ -119,6 +121,7 @@ final class KeySpace implements StateMachine {
                 throw new IllegalStateException(
                         "lease " + holding.lease.id() + " holds a key that is not there: " + key);
             }
+            leaseEnds.add(contents.revision().value() + 1);
             writer.delete(chain);
         }
     }
@@ -142,6 +145,7 @@ final class KeySpace implements StateMachine {
 
     private Restored restore(Restore command) {
         RestoreRun.Replacement replacement = RestoreRun.run(contents, command, limits);
+        leaseEnds = new LeaseEnds(replacement.contents().revision());
         contents = replacement.contents();
         return new Restored(replacement.backup(), replacement.contents().revision());
     }
@@ -179,6 +183,11 @@ final class KeySpace implements StateMachine {
             return after;
         }
         return new Revision(new ChangeReader(now, ranges, sink).read(after.value(), end));
+    }
+
+    @Override
+    public RevisionCause causeOf(Revision revision) {
+        return leaseEnds.causeOf(revision);
     }
 
     @Override
@@ -238,7 +247,9 @@ final class KeySpace implements StateMachine {
 
     @Override
     public void restore(DataInput input) throws IOException {
-        contents = KeySpaceImageReader.read(input, limits, contents);
+        Contents restored = KeySpaceImageReader.read(input, limits, contents);
+        leaseEnds = new LeaseEnds(restored.revision());
+        contents = restored;
         tell(null, null);
     }
 }

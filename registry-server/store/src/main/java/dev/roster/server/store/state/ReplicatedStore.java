@@ -19,6 +19,7 @@ import dev.roster.server.store.Lease.LeaseStatus;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.Txn;
@@ -89,6 +90,11 @@ public final class ReplicatedStore implements Store {
     @Override
     public CompletableFuture<Set<LeaseId>> keepAlive(Collection<LeaseId> ids) {
         return replicator.keepAlive(ids);
+    }
+
+    @Override
+    public RevisionCause causeOf(Revision revision) {
+        return machine.causeOf(revision);
     }
 
     @Override

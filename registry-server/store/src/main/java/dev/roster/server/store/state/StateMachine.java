@@ -11,6 +11,7 @@ import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
@@ -58,6 +59,9 @@ public interface StateMachine {
      *     the sink has received is still correct
      */
     Revision readChanges(Revision after, int most, RangeSet ranges, ChangeSink sink);
+
+    /** Returns what created a revision that this replica has reached. */
+    RevisionCause causeOf(Revision revision);
 
     /** Returns a lease, if it exists. */
     Optional<Lease> findLease(LeaseId id);

@@ -10,6 +10,7 @@ import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.RevisionCause;
 import java.io.DataInput;
 import java.time.Instant;
 import java.util.List;
@@ -43,6 +44,11 @@ final class TimeRecorder implements StateMachine {
     @Override
     public Revision readChanges(Revision after, int most, RangeSet ranges, ChangeSink sink) {
         return empty.readChanges(after, most, ranges, sink);
+    }
+
+    @Override
+    public RevisionCause causeOf(Revision revision) {
+        return empty.causeOf(revision);
     }
 
     @Override

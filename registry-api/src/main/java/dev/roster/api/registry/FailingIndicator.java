@@ -1,0 +1,27 @@
+package dev.roster.api.registry;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A health indicator of an application that does not pass.
+ *
+ * @param name 1 to 128 characters, such as {@code db}; visible to the service's readers
+ * @param message why it fails; null if it gives no reason, or if the caller is not an editor of the service
+ */
+public record FailingIndicator(String name, @Nullable String message) {
+
+    /** Maximum number of failing indicators of an instance. */
+    public static final int MAX_INDICATORS = 10;
+
+    /** Longest name. */
+    public static final int MAX_NAME_CHARACTERS = 128;
+
+    /** Longest message that is kept. */
+    public static final int MAX_MESSAGE_CHARACTERS = 500;
+
+    /** Returns a copy whose name and message are single lines within their limits, with credentials masked. */
+    public FailingIndicator masked() {
+        String text = message == null ? "" : CredentialMask.apply(message, MAX_MESSAGE_CHARACTERS);
+        return new FailingIndicator(CredentialMask.apply(name, MAX_NAME_CHARACTERS), text.isEmpty() ? null : text);
+    }
+}

@@ -1,0 +1,209 @@
+package dev.roster.client;
+
+import dev.roster.api.registry.FailingIndicator;
+import dev.roster.api.registry.InstanceRegistration;
+import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.UnhealthyRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one instance listed as unhealthy: reports it, sends heartbeats at a third of its time to live, and reports it
+ * again when the server no longer has it. The report replaces a registration of the same id. If the report fails, as
+ * with a server of 0.1.0, that registration is removed instead, and the report is tried again. May be used by any thread.
+ */
+public final class UnhealthyInstanceKeeper implements AutoCloseable {
+    /** Messages often contain times or counters, so a change of a message alone is written only this often. */
+    static final Duration MESSAGE_INTERVAL = Duration.ofMinutes(1);
+
+    private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
+    private static final Duration RETRY_FOR = Duration.ofSeconds(1);
+    private static final int HEARTBEATS_PER_TTL = 3;
+    private static final double JITTER = 0.1;
+    private static final Logger LOG = LoggerFactory.getLogger(UnhealthyInstanceKeeper.class);
+
+    private final HttpRegistry registry;
+    private final String service;
+    private final String id;
+    private final InstanceRegistration registration;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final ScheduledExecutorService scheduler;
+    private final Consumer<UnhealthyInstanceKeeper> onClose;
+
+    /** Held during an attempt; guards the four fields below. */
+    private final ReentrantLock work = new ReentrantLock();
+    private List<FailingIndicator> reported = List.of();
+    private Instant reportedAt = Instant.MIN;
+    private boolean mayBeRegistered = true;
+    private boolean failed;
+
+    private volatile List<FailingIndicator> failing = List.of();
+    private volatile @Nullable Future<?> task;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    UnhealthyInstanceKeeper(Session session, String service, String id, InstanceRegistration registration,
+            InstantSource clock, RandomGenerator random, ScheduledExecutorService scheduler,
+            Consumer<UnhealthyInstanceKeeper> onClose) {
+        this.registry = new HttpRegistry(session.retryingFor(RETRY_FOR));
+        this.service = service;
+        this.id = id;
+        this.registration = registration;
+        this.clock = clock;
+        this.random = random;
+        this.scheduler = scheduler;
+        this.onClose = onClose;
+    }
+
+    /**
+     * Replaces the failing indicators, which the next heartbeat reports. They are masked, and cut to the server's limits.
+     *
+     * @param indicators at least one
+     */
+    public void update(List<FailingIndicator> indicators) {
+        if (indicators.isEmpty()) {
+            throw new IllegalArgumentException("failing: expected at least one indicator, got none");
+        }
+        failing = indicators.stream().limit(FailingIndicator.MAX_INDICATORS).map(FailingIndicator::masked).toList();
+    }
+
+    void schedule(Duration delay) {
+        try {
+            task = closed.get() ? null : scheduler.schedule(this::run, delay.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Closed: no more heartbeats for {}", this);
+        }
+    }
+
+    private void run() {
+        work.lock();
+        try {
+            if (!closed.get()) {
+                attempt();
+            }
+        } finally {
+            work.unlock();
+        }
+        Duration ttl = Objects.requireNonNullElse(registration.ttl(), DEFAULT_TTL);
+        schedule(Backoff.shorten(ttl.dividedBy(HEARTBEATS_PER_TTL), JITTER, random));
+    }
+
+    private void attempt() {
+        List<FailingIndicator> current = failing;
+        try {
+            if (isDue(current) || !renew()) {
+                report(current);
+            }
+            failed = false;
+        } catch (RosterException e) {
+            if (closed.get()) {
+                return;
+            }
+            if (!failed) {
+                LOG.info("{} cannot be listed as unhealthy, which is tried again: {}", this, e.getMessage());
+            }
+            failed = true;
+            if (mayBeRegistered) {
+                mayBeRegistered = !deregister();
+            }
+        }
+    }
+
+    private boolean isDue(List<FailingIndicator> current) {
+        return !names(current).equals(names(reported))
+                || (!current.equals(reported) && !clock.instant().isBefore(reportedAt.plus(MESSAGE_INTERVAL)));
+    }
+
+    private static List<String> names(List<FailingIndicator> indicators) {
+        return indicators.stream().map(FailingIndicator::name).toList();
+    }
+
+    private boolean renew() {
+        try {
+            registry.renewUnhealthy(service, id);
+            return true;
+        } catch (RosterRejectedException e) {
+            if (e.is("instance-not-found")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void report(List<FailingIndicator> current) {
+        UnhealthyRequest request = new UnhealthyRequest(registration, current);
+        try {
+            registry.reportUnhealthy(service, id, request);
+        } catch (RosterRejectedException e) {
+            if (!e.is("conflict")) {
+                throw e;
+            }
+            // Still registered as healthy: it was not drained, or a crashed predecessor had the same id.
+            registry.say(service, id, InstanceStatus.DRAINING);
+            registry.reportUnhealthy(service, id, request);
+        }
+        mayBeRegistered = false;
+        reported = current;
+        reportedAt = clock.instant();
+    }
+
+    /** Returns whether the server has responded. */
+    private boolean deregister() {
+        try {
+            registry.deregister(service, id);
+            return true;
+        } catch (RosterException e) {
+            LOG.debug("{} was not deregistered: {}", this, e.getMessage());
+            return e instanceof RosterRejectedException;
+        }
+    }
+
+    /** Stops the heartbeats and leaves the record, for the registration of the recovered instance to replace. */
+    public void release() {
+        end(false);
+    }
+
+    /** Removes the instance. Waits for the response, a few seconds at most; without one it ends with its time to live. */
+    @Override
+    public void close() {
+        end(true);
+    }
+
+    private void end(boolean remove) {
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        Future<?> running = task;
+        if (running != null) {
+            running.cancel(true);
+        }
+        work.lock();
+        try {
+            if (remove && (mayBeRegistered || !reported.isEmpty())) {
+                deregister();
+            }
+        } finally {
+            work.unlock();
+        }
+        onClose.accept(this);
+    }
+
+    @Override
+    public String toString() {
+        return "instance " + id + " of service " + service;
+    }
+}

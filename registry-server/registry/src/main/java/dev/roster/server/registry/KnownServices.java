@@ -1,0 +1,133 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.RegistryException.ServiceInUseException;
+import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueWriter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers the services that have had an instance, so that one which has lost its last instance needs attention until
+ * it is back or retired. Lookups and lists of service names do not read these keys. Thread-safe; blocks on the store.
+ *
+ * <p>A service's first registration writes its key in the same transaction. {@link #backfill} adds the services that
+ * were registered by an older member, or while they were being retired.
+ */
+public final class KnownServices {
+    /** Maximum number of remembered services of a namespace. Concurrent registrations may exceed both limits. */
+    static final int MAX_OF_A_NAMESPACE = 10_000;
+
+    /** Maximum number of remembered services in all: about 20 MB. */
+    static final int MAX_SERVICES = 100_000;
+
+    private static final int MAX_TOGETHER = 500;
+    private static final Value RECORD = new ValueWriter(1).toValue();
+    private static final Logger log = LoggerFactory.getLogger(KnownServices.class);
+
+    private final Store store;
+    private final int maxOfANamespace;
+    private volatile int unremembered;
+
+    public KnownServices(Store store, MeterRegistry meters) {
+        this(store, meters, MAX_OF_A_NAMESPACE);
+    }
+
+    KnownServices(Store store, MeterRegistry meters, int maxOfANamespace) {
+        this.store = store;
+        this.maxOfANamespace = maxOfANamespace;
+        Gauge.builder("roster.registry.services.untracked", this, known -> known.unremembered)
+                .description("Services whose loss would go unnoticed, because too many others are remembered")
+                .register(meters);
+    }
+
+    static Operation remember(ServiceKey service) {
+        return new PutKey(RegistryKeys.known(service), RECORD).withoutPrevious();
+    }
+
+    /**
+     * Forgets a service that has no instance, and removes its definition. A later registration brings it back.
+     *
+     * @return the store revision of the removal
+     * @throws ServiceInUseException if it has an instance, healthy or not
+     * @throws ServiceNotFoundException if it is neither known nor defined
+     */
+    public long retire(Caller caller, ServiceKey service) {
+        caller.require(Role.EDITOR, service.place());
+        if (!new RegistryView(Outcome.await(store.linearizableView())).isKnown(service)) {
+            throw new ServiceNotFoundException(service);
+        }
+        TxnResult result = Outcome.await(store.commit(Txn.when(
+                List.of(empty(RegistryKeys.instances(service)), empty(RegistryKeys.unhealthy(service))),
+                new DeleteKeys(RegistryKeys.known(service)).withoutPrevious(),
+                new DeleteKeys(RegistryKeys.of(service)).withoutPrevious())));
+        if (!result.succeeded()) {
+            throw new ServiceInUseException(service);
+        }
+        return result.revision().value();
+    }
+
+    /** Remembers services that have an instance but no key. Call it periodically, from one thread of the leader. */
+    public void backfill() {
+        ReadView view = store.view();
+        List<Operation> writes = new ArrayList<>();
+        Map<NamespaceName, Long> counts = new HashMap<>();
+        long room = MAX_SERVICES - view.count(RegistryKeys.known());
+        int left = 0;
+        for (ServiceKey service : new RegistryView(view).serviceKeys()) {
+            if (view.find(RegistryKeys.known(service)).isPresent() || !hasLocalInstance(view, service)) {
+                continue;
+            }
+            long known = counts.computeIfAbsent(service.namespace(), name -> view.count(RegistryKeys.known(name)));
+            if (known >= maxOfANamespace || writes.size() >= room) {
+                left++;
+            } else if (writes.size() < MAX_TOGETHER) {
+                counts.put(service.namespace(), known + 1);
+                // Guarded, so that a service that was retired meanwhile stays retired.
+                writes.add(Txn.when(List.of(new Compare(RegistryKeys.instances(service), Compare.Field.VERSION,
+                        Compare.Relation.GREATER, 0, null)), remember(service)));
+            }
+        }
+        if (left > 0 && unremembered == 0) {
+            log.warn("{} services will not need attention when they lose their last instance, because too many"
+                    + " services are remembered. Retire those that are gone", left);
+        }
+        unremembered = left;
+        if (!writes.isEmpty()) {
+            Outcome.await(store.commit(new Txn(List.of(), writes, List.of())));
+        }
+    }
+
+    /** Resets the gauge on a member that is not the leader. */
+    public void reset() {
+        unremembered = 0;
+    }
+
+    private static boolean hasLocalInstance(ReadView view, ServiceKey service) {
+        KeyRange instances = RegistryKeys.instances(service);
+        return view.count(instances) > FailoverInstances.count(view, instances);
+    }
+
+    static Compare empty(KeyRange range) {
+        return new Compare(range, Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.registry.RegistryException.NamespaceFullException;
+import dev.roster.server.registry.RegistryException.ServiceFullException;
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Decides whether a new instance fits, and whether its service can be remembered. Thread-safe. */
+final class RegistrationLimits {
+    private final RegistryRules rules;
+    private final InstanceCount count;
+
+    RegistrationLimits(RegistryRules rules, InstantSource clock) {
+        this.rules = rules;
+        this.count = new InstanceCount(clock);
+    }
+
+    /** Rejects a new instance that would exceed the limit of its service or namespace. */
+    void checkInstance(ServiceKey service, ReadView view) {
+        if (count.isFull(service, view, ServiceCatalog.MAX_INSTANCES)) {
+            throw new ServiceFullException(service);
+        }
+        int most = quota(service, view);
+        if (count.isFull(service.namespace(), view, most)) {
+            throw new NamespaceFullException(service.namespace(), most);
+        }
+    }
+
+    /**
+     * Rejects a new unhealthy record. These have the same limits as instances but are counted separately, so that a
+     * registration does not have to count them.
+     */
+    void checkUnhealthy(ServiceKey service, ReadView view) {
+        if (view.count(RegistryKeys.unhealthy(service)) >= ServiceCatalog.MAX_INSTANCES) {
+            throw new ServiceFullException(service);
+        }
+        int most = quota(service, view);
+        if (count.isFull(RegistryKeys.unhealthy(service.namespace()), view, most)) {
+            throw new NamespaceFullException(service.namespace(), most);
+        }
+    }
+
+    /** Returns the write that remembers a service; empty if it is known already, or too many are. */
+    Optional<Operation> remember(ServiceKey service, ReadView view) {
+        return view.find(RegistryKeys.known(service)).isPresent()
+                || count.isFull(RegistryKeys.known(service.namespace()), view, KnownServices.MAX_OF_A_NAMESPACE)
+                || count.isFull(RegistryKeys.known(), view, KnownServices.MAX_SERVICES)
+                        ? Optional.empty()
+                        : Optional.of(KnownServices.remember(service));
+    }
+
+    private int quota(ServiceKey service, ReadView view) {
+        return Math.min(rules.maxInstances(), NamespaceQuota.of(view, service.namespace()).instances());
+    }
+}
