@@ -1,10 +1,12 @@
 package dev.roster.client;
 
 import dev.roster.api.config.DeliveryReportRequest;
+import dev.roster.api.config.ItemDeliveryRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * health has changed, which is looked at every ten seconds, when the stream of changes comes from another member, and every
  * minute. While the server is away the next one is tried
  * at the next of these times. May be used by any thread; no method waits.
+ *
+ * <p>A server of 0.1.0 rejects fields that it does not know. It gets the report again without them, and the full form
+ * is tried again with another member or after ten minutes.
  */
 public final class ConfigReporter implements AutoCloseable {
 
@@ -35,6 +40,9 @@ public final class ConfigReporter implements AutoCloseable {
 
     /** How often a report is repeated: the server forgets those that are three minutes old. */
     static final Duration REPEAT = Duration.ofMinutes(1);
+
+    /** How long reports keep the form of 0.1.0 after a member has rejected the full one. */
+    static final Duration OLD_FORM = Duration.ofMinutes(10);
 
     private static final Duration SHORTEST_DELAY = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(ConfigReporter.class);
@@ -48,9 +56,10 @@ public final class ConfigReporter implements AutoCloseable {
     private final Consumer<ConfigReporter> onClose;
     private final AtomicBoolean waiting = new AtomicBoolean();
 
-    /** By namespace, what was told last and when. Guarded by this, as is {@link #failing}. */
+    /** By namespace, what was told last and when. Guarded by this, as are the next two. */
     private final Map<String, Told> told = new HashMap<>();
     private boolean failing;
+    private Instant oldFormUntil = Instant.MIN;
     private volatile @Nullable Future<?> task;
     private volatile boolean moved;
     private volatile boolean closed;
@@ -121,6 +130,7 @@ public final class ConfigReporter implements AutoCloseable {
         if (moved) {
             moved = false;
             told.clear();
+            oldFormUntil = Instant.MIN;
         }
         try {
             source.reports().forEach(this::tell);
@@ -136,7 +146,7 @@ public final class ConfigReporter implements AutoCloseable {
             return;
         }
         try {
-            send(namespace, report);
+            sendInAcceptedForm(namespace, report, now);
             told.put(namespace, new Told(report, now));
             failing = false;
         } catch (RosterRejectedException e) {
@@ -146,6 +156,32 @@ public final class ConfigReporter implements AutoCloseable {
         } catch (RosterException e) {
             failed(e);
         }
+    }
+
+    private void sendInAcceptedForm(String namespace, DeliveryReportRequest report, Instant now) {
+        DeliveryReportRequest old = inOldForm(report);
+        if (now.isBefore(oldFormUntil)) {
+            send(namespace, old);
+            return;
+        }
+        try {
+            send(namespace, report);
+        } catch (RosterRejectedException e) {
+            if (e.problem().status() != 400 || old.equals(report)) {
+                throw e;
+            }
+            send(namespace, old);
+            oldFormUntil = now.plus(OLD_FORM);
+            LOG.debug("Reporting without the states of properties: {}", e.getMessage());
+        }
+    }
+
+    private static DeliveryReportRequest inOldForm(DeliveryReportRequest report) {
+        List<ItemDeliveryRequest> items = report.items();
+        return new DeliveryReportRequest(report.application(), report.healthy(), items == null
+                ? null
+                : items.stream().map(item -> new ItemDeliveryRequest(item.name(), item.fetchedVersion(),
+                        item.appliedVersion(), item.errors())).toList());
     }
 
     private void send(String namespace, DeliveryReportRequest report) {
