@@ -1,10 +1,12 @@
 package dev.roster.spring.actuator;
 
+import dev.roster.api.config.PropertyReport;
 import dev.roster.client.AddressStatus;
 import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterClient;
 import dev.roster.client.WatchStatus;
 import dev.roster.client.Watched;
+import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.RosterConfigSource;
 import dev.roster.spring.discovery.ServiceView;
 import dev.roster.spring.registration.RegistrationState;
@@ -29,13 +31,15 @@ public final class RosterEndpoint {
     private final @Nullable RosterServiceRegistry registry;
     private final @Nullable ServiceView view;
     private final @Nullable RosterConfigSource source;
+    private final @Nullable PropertyStates states;
 
     RosterEndpoint(RosterClient client, @Nullable RosterServiceRegistry registry, @Nullable ServiceView view,
-            @Nullable RosterConfigSource source) {
+            @Nullable RosterConfigSource source, @Nullable PropertyStates states) {
         this.client = client;
         this.registry = registry;
         this.view = view;
         this.source = source;
+        this.states = states;
     }
 
     /**
@@ -95,9 +99,29 @@ public final class RosterEndpoint {
      * @param current version that Roster told last, 0 for none
      * @param rejected version that the application could not take in, null if the last one could
      * @param reason why it could not
+     * @param properties those that have changed since the start or are overridden, the most urgent first; null if that
+     *     is not known
      */
     public record Item(String namespace, String name, String origin, long applied, long current,
-            @Nullable Long rejected, @Nullable String reason) {}
+            @Nullable Long rejected, @Nullable String reason, @Nullable List<Property> properties) {
+
+        /** Creates an item that says nothing about properties. */
+        public Item(String namespace, String name, String origin, long applied, long current, @Nullable Long rejected,
+                @Nullable String reason) {
+            this(namespace, name, origin, applied, current, rejected, reason, null);
+        }
+    }
+
+    /**
+     * What a property of an item does in the application.
+     *
+     * @param name name of the property
+     * @param state {@code in_effect}, {@code needs_restart}, {@code overridden}, {@code not_used}, {@code rejected} or
+     *     {@code unknown}
+     * @param detail the bean that holds the old value, the source that overrides it, or another reason
+     * @param version the version that changed it last, 0 if it has not changed since the start
+     */
+    public record Property(String name, String state, @Nullable String detail, long version) {}
 
     /** Returns how the application stands with Roster. */
     @ReadOperation
@@ -114,7 +138,7 @@ public final class RosterEndpoint {
                                         entry.getValue().current().map(state -> state.instances().size()).orElse(0),
                                         name(entry.getValue().origin())))
                                 .toList(),
-                source == null ? List.of() : source.reports().stream().map(RosterEndpoint::item).toList());
+                source == null ? List.of() : source.reports().stream().map(this::item).toList());
     }
 
     private static Registered registered(RegistrationState state) {
@@ -124,9 +148,15 @@ public final class RosterEndpoint {
                 state.status(), registration.getMetadata(), keeper == null ? null : message(keeper.failure()));
     }
 
-    private static Item item(RosterConfigSource.Report report) {
+    private Item item(RosterConfigSource.Report report) {
         return new Item(report.item().namespace(), report.item().name(), name(report.origin()), report.applied(),
-                report.current(), report.rejected(), report.reason());
+                report.current(), report.rejected(), report.reason(),
+                states == null ? null : states.of(report).stream().map(RosterEndpoint::property).toList());
+    }
+
+    private static Property property(PropertyReport report) {
+        return new Property(report.name(), report.state().name().toLowerCase(Locale.ROOT), report.detail(),
+                report.version());
     }
 
     private static String name(Watched.Origin origin) {

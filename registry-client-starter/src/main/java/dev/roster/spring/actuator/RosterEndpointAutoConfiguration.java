@@ -2,6 +2,7 @@ package dev.roster.spring.actuator;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
+import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.RosterConfigSource;
 import dev.roster.spring.discovery.RosterDiscoveryAutoConfiguration;
 import dev.roster.spring.discovery.ServiceView;
@@ -31,9 +32,10 @@ public final class RosterEndpointAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         RosterEndpoint rosterEndpoint(RosterClient client, ObjectProvider<RosterServiceRegistry> registry,
-                ObjectProvider<ServiceView> view, ObjectProvider<RosterConfigSource> source) {
+                ObjectProvider<ServiceView> view, ObjectProvider<RosterConfigSource> source,
+                ObjectProvider<PropertyStates> states) {
             return new RosterEndpoint(client, registry.getIfAvailable(), view.getIfAvailable(),
-                    source.getIfAvailable());
+                    source.getIfAvailable(), states.getIfAvailable());
         }
     }
 }

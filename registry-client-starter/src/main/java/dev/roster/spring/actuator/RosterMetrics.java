@@ -1,9 +1,11 @@
 package dev.roster.spring.actuator;
 
+import dev.roster.api.config.PropertyState;
 import dev.roster.client.AddressStatus;
 import dev.roster.client.RosterClient;
 import dev.roster.client.TokenStatus;
 import dev.roster.client.Watched;
+import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.RosterConfigEvent;
 import dev.roster.spring.config.RosterConfigSource;
 import dev.roster.spring.discovery.ServiceView;
@@ -14,6 +16,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -26,14 +29,16 @@ final class RosterMetrics implements MeterBinder {
     private final @Nullable RosterServiceRegistry registry;
     private final @Nullable ServiceView view;
     private final @Nullable RosterConfigSource source;
+    private final @Nullable PropertyStates states;
     private final List<Refreshes> refreshes = new CopyOnWriteArrayList<>();
 
     RosterMetrics(RosterClient client, @Nullable RosterServiceRegistry registry, @Nullable ServiceView view,
-            @Nullable RosterConfigSource source) {
+            @Nullable RosterConfigSource source, @Nullable PropertyStates states) {
         this.client = client;
         this.registry = registry;
         this.view = view;
         this.source = source;
+        this.states = states;
     }
 
     private record Refreshes(Counter applied, Counter rejected) {}
@@ -82,6 +87,15 @@ final class RosterMetrics implements MeterBinder {
         Gauge.builder("roster.config.last.good", items,
                 all -> all.reports().stream().filter(report -> report.origin() == Watched.Origin.LAST_GOOD).count())
                 .description("Configuration items that are known from the last good copy only").register(meters);
+        if (states != null) {
+            for (PropertyState state : PropertyState.values()) {
+                Gauge.builder("roster.config.properties", states,
+                        all -> items.reports().stream().flatMap(item -> all.of(item).stream())
+                                .filter(property -> property.state() == state).count())
+                        .description("Properties that have changed since the start or are overridden")
+                        .tag("state", state.name().toLowerCase(Locale.ROOT)).register(meters);
+            }
+        }
         refreshes.add(new Refreshes(counter("applied", meters), counter("rejected", meters)));
     }
 

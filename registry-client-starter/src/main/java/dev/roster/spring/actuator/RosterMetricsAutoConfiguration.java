@@ -2,6 +2,7 @@ package dev.roster.spring.actuator;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
+import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.RosterConfigSource;
 import dev.roster.spring.discovery.RosterDiscoveryAutoConfiguration;
 import dev.roster.spring.discovery.ServiceView;
@@ -25,7 +26,9 @@ public final class RosterMetricsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     RosterMetrics rosterMetrics(RosterClient client, ObjectProvider<RosterServiceRegistry> registry,
-            ObjectProvider<ServiceView> view, ObjectProvider<RosterConfigSource> source) {
-        return new RosterMetrics(client, registry.getIfAvailable(), view.getIfAvailable(), source.getIfAvailable());
+            ObjectProvider<ServiceView> view, ObjectProvider<RosterConfigSource> source,
+            ObjectProvider<PropertyStates> states) {
+        return new RosterMetrics(client, registry.getIfAvailable(), view.getIfAvailable(), source.getIfAvailable(),
+                states.getIfAvailable());
     }
 }

@@ -68,6 +68,16 @@ record DefinedBean(String name, Class<?> type, BeanDefinition definition, @Nulla
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
 
+    /** Returns what messages call a properties bean, whose name is often generated. */
+    String label() {
+        return name.endsWith(type.getName()) ? ClassUtils.getShortName(type) : "bean '" + shownName() + "'";
+    }
+
+    /** Returns the class whose code creates the bean. */
+    Class<?> maker() {
+        return factoryMethod == null ? type : factoryMethod.getDeclaringClass();
+    }
+
     boolean isRefreshScoped() {
         return RefreshAutoConfiguration.REFRESH_SCOPE_NAME.equals(definition.getScope());
     }

@@ -9,6 +9,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -21,10 +22,12 @@ import org.springframework.cloud.context.properties.ConfigurationPropertiesBeans
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.gateway.config.GatewayProperties;
 import org.springframework.cloud.util.ConditionalOnBootstrapDisabled;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Live refresh of an application that imports configuration from Roster. */
@@ -43,12 +46,22 @@ public final class RosterConfigAutoConfiguration {
         return new SelectiveRebinder(beans, context);
     }
 
+    /** Only with Roster's refresher, which keeps them up to date. */
+    @Bean
+    @ConditionalOnBootstrapDisabled
+    @ConditionalOnMissingBean(ContextRefresher.class)
+    PropertyStates rosterPropertyStates(ConfigurableApplicationContext context,
+            ConfigurationPropertiesRebinder rebinder) {
+        return new PropertyStates(context, rebinder);
+    }
+
     @Bean
     @ConditionalOnBootstrapDisabled
     @ConditionalOnMissingBean(ContextRefresher.class)
     RosterContextRefresher rosterContextRefresher(ConfigurableApplicationContext context, RefreshScope scope,
-            RefreshProperties properties, RosterConfigSource source, ConfigurationPropertiesRebinder rebinder) {
-        return new RosterContextRefresher(context, scope, properties, source, rebinder);
+            RefreshProperties properties, RosterConfigSource source, ConfigurationPropertiesRebinder rebinder,
+            PropertyStates states) {
+        return new RosterContextRefresher(context, scope, properties, source, rebinder, states);
     }
 
     @Bean
@@ -67,5 +80,15 @@ public final class RosterConfigAutoConfiguration {
     RosterConfigRefresher rosterConfigRefresher(RosterConfigSource source, ContextRefresher refresher,
             ConfigurableApplicationContext context, @Qualifier("rosterRefreshExecutor") ExecutorService thread) {
         return new RosterConfigRefresher(source, refresher, context, thread);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(GatewayProperties.class)
+    static class Gateway {
+
+        @Bean
+        GatewayRoutes rosterGatewayRoutes(ApplicationContext context) {
+            return new GatewayRoutes(context);
+        }
     }
 }

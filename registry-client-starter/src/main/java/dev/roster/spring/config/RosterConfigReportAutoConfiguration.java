@@ -15,7 +15,8 @@ import org.springframework.context.annotation.Bean;
 public final class RosterConfigReportAutoConfiguration {
 
     @Bean
-    RosterConfigReports rosterConfigReports(RosterConfigSource source, ObjectProvider<ApplicationHealth> health) {
-        return new RosterConfigReports(source, health.getIfAvailable());
+    RosterConfigReports rosterConfigReports(RosterConfigSource source, ObjectProvider<ApplicationHealth> health,
+            ObjectProvider<PropertyStates> states) {
+        return new RosterConfigReports(source, health.getIfAvailable(), states.getIfAvailable());
     }
 }

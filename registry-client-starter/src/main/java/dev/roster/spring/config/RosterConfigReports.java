@@ -3,11 +3,13 @@ package dev.roster.spring.config;
 import dev.roster.api.config.BindingError;
 import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.ItemDeliveryRequest;
+import dev.roster.api.config.PropertyReport;
 import dev.roster.client.ConfigReporter;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.ApplicationHealth.State;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,23 +23,28 @@ import org.springframework.context.SmartLifecycle;
  */
 final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source {
 
-    /** What Roster takes: items of a report, errors of an item, characters of a text. */
+    /** What Roster takes: items of a report, errors and properties of an item, characters of a text. */
     private static final int MAX_ITEMS = 100;
     private static final int MAX_ERRORS = 20;
+    private static final int MAX_PROPERTIES = 100;
     private static final int MAX_CHARACTERS = 500;
 
     private final RosterConfigSource source;
     private final @Nullable ApplicationHealth health;
+    private final @Nullable PropertyStates states;
     private volatile @Nullable ConfigReporter reporter;
 
     /**
      * Makes reports that do not begin yet.
      *
      * @param health asked whether the application is well, null if nobody knows
+     * @param states null if the application does not refresh with Roster's refresher
      */
-    RosterConfigReports(RosterConfigSource source, @Nullable ApplicationHealth health) {
+    RosterConfigReports(RosterConfigSource source, @Nullable ApplicationHealth health,
+            @Nullable PropertyStates states) {
         this.source = source;
         this.health = health;
+        this.states = states;
     }
 
     @Override
@@ -90,7 +97,7 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
         }
     }
 
-    private static ItemDeliveryRequest item(RosterConfigSource.Report report) {
+    private ItemDeliveryRequest item(RosterConfigSource.Report report) {
         Long rejected = report.rejected();
         List<BindingError> errors = List.of();
         if (rejected != null && rejected == report.current()) {
@@ -98,7 +105,17 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
                     ? List.of(new BindingError(null, cut(report.reason(), MAX_CHARACTERS)))
                     : report.problems().stream().limit(MAX_ERRORS).map(RosterConfigReports::error).toList();
         }
-        return new ItemDeliveryRequest(report.item().name(), report.current(), report.applied(), errors);
+        return new ItemDeliveryRequest(report.item().name(), report.current(), report.applied(), errors,
+                states == null ? null : properties(states.of(report)));
+    }
+
+    /** The server rejects a report that has a name twice, as two long ones may after the cut. */
+    private static List<PropertyReport> properties(List<PropertyReport> all) {
+        Map<String, PropertyReport> byName = new LinkedHashMap<>();
+        all.stream().limit(MAX_PROPERTIES).forEach(one -> byName.computeIfAbsent(cut(one.name(), MAX_CHARACTERS),
+                name -> new PropertyReport(name, one.state(),
+                        one.detail() == null ? null : cut(one.detail(), MAX_CHARACTERS), one.version())));
+        return List.copyOf(byName.values());
     }
 
     private static BindingError error(Problem problem) {

@@ -30,6 +30,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
     private final RosterConfigSource source;
     private final ConfigurationPropertiesRebinder rebinder;
     private final TrialBinding trial;
+    private final PropertyStates states;
 
     /** Says which properties have another value, including those that refer to one which was changed; so only these need a look. */
     static final class EffectiveChangeEvent extends EnvironmentChangeEvent {
@@ -41,11 +42,12 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
     }
 
     RosterContextRefresher(ConfigurableApplicationContext context, RefreshScope scope, RefreshProperties properties,
-            RosterConfigSource source, ConfigurationPropertiesRebinder rebinder) {
+            RosterConfigSource source, ConfigurationPropertiesRebinder rebinder, PropertyStates states) {
         super(context, scope, properties);
         this.source = source;
         this.rebinder = rebinder;
         this.trial = new TrialBinding(context);
+        this.states = states;
     }
 
     /**
@@ -70,13 +72,15 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
         EnvironmentState before = new EnvironmentState(environment);
         Set<String> changed = Set.of();
         boolean beansTouched = false;
+        List<LiveProperties.Effect> effects;
+        states.beforeRefresh();
         try {
             updateEnvironment();
             before.removeLeftOver(sources, RosterConfigDataLocationResolver.PREFIX);
             changed = before.changes(environment);
             trial.check(changed);
             beansTouched = true;
-            apply(changed, scoped);
+            effects = apply(changed, scoped);
         } catch (RuntimeException | Error thrown) {
             // An error too, such as that of a missing class, must not leave half of a refresh behind.
             RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
@@ -92,6 +96,8 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
             throw e instanceof RosterConfigRejectedException ? e : new RosterConfigRejectedException(problems, e);
         }
         Map<String, Long> versions = source.pending();
+        // First, so that no report has the new version without its states.
+        states.refreshed(versions, source.namespace(), changed, effects, scoped);
         source.accept();
         if (!versions.isEmpty()) {
             tell(new RosterConfigEvent.Applied(versions, changed));

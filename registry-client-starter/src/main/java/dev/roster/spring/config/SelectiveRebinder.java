@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -19,11 +17,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Binds {@code @ConfigurationProperties} anew, but of those with setters only the ones with a property that has changed. Records and
- * others bound by constructor cannot be; a change to theirs is said in the log. Other changes of the environment than a refresh with
+ * others bound by constructor cannot be. Other changes of the environment than a refresh with
  * Roster bind everything anew, as Spring Cloud does.
  */
 final class SelectiveRebinder extends ConfigurationPropertiesRebinder {
-    private static final Logger LOG = LoggerFactory.getLogger(SelectiveRebinder.class);
 
     /** Whether Spring Cloud resets a bean before it binds it anew. False in the starter for Spring Boot 3.5. */
     private static final boolean CLOUD_RESETS = true;
@@ -60,10 +57,7 @@ final class SelectiveRebinder extends ConfigurationPropertiesRebinder {
         if (!changed) {
             return;
         }
-        if (bean.asBindTarget().getBindMethod() == BindMethod.VALUE_OBJECT) {
-            LOG.info("{} cannot be changed: the new values of {} take effect with the next start",
-                    name, prefix);
-        } else {
+        if (bean.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT) {
             if (!CLOUD_RESETS) {
                 resetRemoved(name, prefix, keys);
             }

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
@@ -71,7 +72,8 @@ class OperationsTest {
             assertThat(registered.status()).isEqualTo("UP");
         });
         assertThat(shown.services()).containsExactly(new RosterEndpoint.Service("stock", 1, "server"));
-        assertThat(orders(shown)).isEqualTo(new RosterEndpoint.Item("default", "orders", "server", 1, 1, null, null));
+        assertThat(orders(shown))
+                .isEqualTo(new RosterEndpoint.Item("default", "orders", "server", 1, 1, null, null, List.of()));
         assertThat(endpoint(context, String.class)).doesNotContain("rst_secret", "limits.size", "\"7\"");
     }
 

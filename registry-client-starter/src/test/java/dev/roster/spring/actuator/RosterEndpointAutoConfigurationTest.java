@@ -43,7 +43,7 @@ class RosterEndpointAutoConfigurationTest {
     @Test
     void makesWayForTheApplicationsOwn() {
         try (RosterClient client = RosterClient.builder().build()) {
-            RosterEndpoint own = new RosterEndpoint(client, null, null, null);
+            RosterEndpoint own = new RosterEndpoint(client, null, null, null, null);
 
             exposed().withBean(RosterEndpoint.class, () -> own)
                     .run(context -> assertThat(context).getBean(RosterEndpoint.class).isSameAs(own));

@@ -35,7 +35,7 @@ class RosterMetricsAutoConfigurationTest {
     @Test
     void makesWayForTheApplicationsOwn() {
         try (RosterClient client = RosterClient.builder().build()) {
-            RosterMetrics own = new RosterMetrics(client, null, null, null);
+            RosterMetrics own = new RosterMetrics(client, null, null, null, null);
 
             Contexts.of(lastGood).withBean(RosterMetrics.class, () -> own)
                     .run(context -> assertThat(context).getBean(RosterMetrics.class).isSameAs(own));

@@ -242,7 +242,8 @@ class ConfigRefreshTest {
 
         assertThat(awaitEvent(context, 1)).isInstanceOf(RosterConfigEvent.Applied.class);
         assertThat(context.getBean(Fixed.class).text()).isEqualTo("one");
-        assertThat(output).contains("Fixed cannot be changed: the new values of fixed take effect with the next start");
+        assertThat(output)
+                .contains("Configuration orders, needs a restart: fixed.text (ConfigRefreshTest.Fixed is immutable)");
     }
 
     @Test

@@ -1,0 +1,251 @@
+package dev.roster.spring.config;
+
+import dev.roster.api.config.PropertyReport;
+import dev.roster.api.config.PropertyState;
+import dev.roster.spring.config.LiveProperties.Effect;
+import dev.roster.spring.config.PropertyLayers.Setting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * What the properties of imported items do in the running application: those that have changed since the start, and
+ * those that are overridden. Of all that use a property, the one in the worst state decides, and a property is only in
+ * effect if that is known of each. Safe for use by several threads.
+ */
+public final class PropertyStates {
+    private static final Logger LOG = LoggerFactory.getLogger(PropertyStates.class);
+    private static final Comparator<PropertyReport> MOST_URGENT_FIRST = Comparator.comparing(PropertyReport::state)
+            .thenComparing(Comparator.comparingLong(PropertyReport::version).reversed())
+            .thenComparing(PropertyReport::name);
+    private static final int MAX_LOGGED = 50;
+
+    private final ConfigurableApplicationContext context;
+    private final PropertyReads reads;
+    private final SingletonSupplier<PropertyLayers> start;
+    private final SingletonSupplier<PropertyConsumers> consumers;
+    private volatile @Nullable Map<ItemName, List<PropertyReport>> states;
+
+    // Guarded by this.
+    private final Map<ItemName, Map<ConfigurationPropertyName, Edit>> edits = new HashMap<>();
+    private final Map<ConfigurationPropertyName, List<Effect>> effects = new HashMap<>();
+    private final Set<ConfigurationPropertyName> everChanged = new HashSet<>();
+    private Set<String> singletonsOfStart = Set.of();
+    private @Nullable PropertyLayers current;
+    private boolean scopeRefreshed = true;
+
+    /** The last change of a property in an item. */
+    private record Edit(String spelling, long version) {}
+
+    PropertyStates(ConfigurableApplicationContext context, ConfigurationPropertiesRebinder rebinder) {
+        this.context = context;
+        this.reads = PropertyReads.of(context.getEnvironment());
+        List<PropertySource<?>> sources = sources();
+        this.start = SingletonSupplier.of(() -> new PropertyLayers(sources));
+        this.consumers = SingletonSupplier.of(() -> new PropertyConsumers(context, rebinder));
+    }
+
+    private List<PropertySource<?>> sources() {
+        return context.getEnvironment().getPropertySources().stream().toList();
+    }
+
+    /** Returns the states of an item's properties, the most urgent first. They never contain values. */
+    public List<PropertyReport> of(RosterConfigSource.Report item) {
+        Map<ConfigurationPropertyName, PropertyReport> found = new LinkedHashMap<>();
+        Long rejected = item.rejected();
+        if (rejected != null && rejected == item.current()) {
+            item.problems().forEach(problem -> found.putIfAbsent(PropertyNames.of(problem.property()),
+                    new PropertyReport(problem.property(), PropertyState.REJECTED, problem.reason(), rejected)));
+        }
+        Map<ItemName, List<PropertyReport>> known = states;
+        for (PropertyReport report : (known == null ? statesOfStart() : known).getOrDefault(item.item(), List.of())) {
+            ConfigurationPropertyName name = PropertyNames.of(report.name());
+            // Its first read ever came after the refresh.
+            boolean readSince = report.state() == PropertyState.NOT_USED && report.detail() == null
+                    && reads.readers(name).stream().anyMatch(reader -> reader.way() != PropertyReads.Way.PLACEHOLDER);
+            found.putIfAbsent(name, readSince
+                    ? new PropertyReport(report.name(), PropertyState.IN_EFFECT, null, report.version())
+                    : report);
+        }
+        return found.values().stream().sorted(MOST_URGENT_FIRST).toList();
+    }
+
+    private synchronized Map<ItemName, List<PropertyReport>> statesOfStart() {
+        Map<ItemName, List<PropertyReport>> known = states;
+        if (known == null) {
+            known = evaluate(start.obtain());
+            states = known;
+        }
+        return known;
+    }
+
+    /** Notes which beans were created with the values of the start, before the first refresh. */
+    synchronized void beforeRefresh() {
+        if (everChanged.isEmpty()) {
+            singletonsOfStart = Set.of(context.getBeanFactory().getSingletonNames());
+        }
+    }
+
+    /**
+     * Works out the states after a refresh that has succeeded, and logs those that it has changed.
+     *
+     * @param versions the new versions, by the names of their items in this namespace
+     * @param changed the properties with another value in the environment
+     * @param scoped whether beans in {@code @RefreshScope} were created again
+     */
+    synchronized void refreshed(Map<String, Long> versions, String namespace, Set<String> changed, List<Effect> live,
+            boolean scoped) {
+        Map<ItemName, List<PropertyReport>> old = statesOfStart();
+        PropertyLayers before = Objects.requireNonNullElseGet(current, start::obtain);
+        PropertyLayers now = new PropertyLayers(sources());
+        current = now;
+        Stream.concat(before.items().stream(), now.items().stream()).distinct().forEach(item -> noteEdits(item,
+                before.settingsOf(item), now.settingsOf(item), versions.getOrDefault(item.shownIn(namespace), 0L)));
+        for (String name : changed) {
+            everChanged.add(PropertyNames.of(name));
+            effects.remove(PropertyNames.of(name));
+        }
+        live.forEach(effect -> effects.computeIfAbsent(PropertyNames.of(effect.property()), name -> new ArrayList<>())
+                .add(effect));
+        scopeRefreshed = changed.isEmpty() ? scopeRefreshed : scoped;
+        Map<ItemName, List<PropertyReport>> evaluated = evaluate(now);
+        states = evaluated;
+        evaluated.forEach((item, reports) -> log(item.shownIn(namespace), reports, old.getOrDefault(item, List.of())));
+    }
+
+    private void noteEdits(ItemName item, Map<ConfigurationPropertyName, Setting> before,
+            Map<ConfigurationPropertyName, Setting> now, long version) {
+        Map<ConfigurationPropertyName, Edit> ofItem = edits.computeIfAbsent(item, key -> new HashMap<>());
+        before.forEach((name, setting) -> {
+            if (!now.containsKey(name)) {
+                ofItem.put(name, new Edit(setting.spelling(), version));
+            }
+        });
+        now.forEach((name, setting) -> {
+            Setting old = before.get(name);
+            if (old == null || !old.values().equals(setting.values())) {
+                ofItem.put(name, new Edit(setting.spelling(), version));
+            }
+        });
+    }
+
+    private Map<ItemName, List<PropertyReport>> evaluate(PropertyLayers now) {
+        Map<ItemName, List<PropertyReport>> all = new HashMap<>();
+        Stream.concat(now.items().stream(), edits.keySet().stream()).distinct().forEach(item -> {
+            Map<ConfigurationPropertyName, Edit> edited = edits.computeIfAbsent(item, key -> new HashMap<>());
+            Map<ConfigurationPropertyName, Setting> settings = now.settingsOf(item);
+            List<PropertyReport> reports = new ArrayList<>();
+            settings.forEach((name, setting) -> {
+                Edit edit = edited.get(name);
+                // Items are meant to override each other, so that is only worth a report after a change.
+                String overrider = now.overrider(item, name, edit != null);
+                if (overrider != null) {
+                    reports.add(new PropertyReport(setting.spelling(), PropertyState.OVERRIDDEN, "set by " + overrider,
+                            edit == null ? 0 : edit.version()));
+                } else if (edit != null) {
+                    reports.add(report(name, edit, now));
+                }
+            });
+            for (ConfigurationPropertyName name : List.copyOf(edited.keySet())) {
+                if (!settings.containsKey(name)) {
+                    PropertyReport report = report(name, Objects.requireNonNull(edited.get(name)), now);
+                    if (report.state() == PropertyState.NOT_USED) {
+                        edited.remove(name);
+                    } else {
+                        reports.add(report);
+                    }
+                }
+            }
+            all.put(item, reports.stream().sorted(MOST_URGENT_FIRST).toList());
+        });
+        return all;
+    }
+
+    // Inspecting the application's classes and calling their getters may throw anything, and must not fail a refresh.
+    private PropertyReport report(ConfigurationPropertyName property, Edit edit, PropertyLayers now) {
+        PropertyUse worst;
+        try {
+            Set<ConfigurationPropertyName> names = now.withReferrers(property);
+            boolean inAnnotation = names.stream().anyMatch(consumers.obtain()::isInAnnotation);
+            worst = names.stream()
+                    .flatMap(name -> uses(name, now, inAnnotation)
+                            .map(use -> name.equals(property) || use.detail() == null
+                                    ? use
+                                    : new PropertyUse(use.state(), use.holder(),
+                                            "through " + name + ": " + use.detail())))
+                    .min(Comparator.comparing(PropertyUse::state).thenComparing(use -> use.detail() == null))
+                    .orElse(new PropertyUse(PropertyState.NOT_USED, null, null));
+        } catch (RuntimeException | LinkageError e) {
+            LOG.debug("The state of {} could not be found", edit.spelling(), e);
+            worst = PropertyUse.unknown(e.getClass().getSimpleName() + " while the application was inspected");
+        }
+        return new PropertyReport(edit.spelling(), worst.state(), worst.detail(), edit.version());
+    }
+
+    private Stream<PropertyUse> uses(ConfigurationPropertyName property, PropertyLayers now, boolean inAnnotation) {
+        Map<ConfigurationPropertyName, String> value = now.valueOf(property);
+        List<Effect> live = effects.entrySet().stream()
+                .filter(entry -> PropertyNames.isOrIndexes(entry.getKey(), property))
+                .flatMap(entry -> entry.getValue().stream()).toList();
+        Stream<PropertyUse> uses = consumers.obtain()
+                .of(new PropertyConsumers.Change(property, !value.isEmpty(), live, scopeRefreshed), inAnnotation)
+                .stream();
+        if (value.equals(start.obtain().valueOf(property))) {
+            boolean wasOther = everChanged.stream().anyMatch(name -> PropertyNames.isOrIndexes(name, property));
+            uses = uses.map(use -> withValueOfStart(use, wasOther));
+        }
+        return Stream.concat(uses, live.stream().map(effect -> new PropertyUse(effect.state(), null,
+                effect.reason() == null ? null : "bean '" + effect.bean() + "': " + effect.reason())));
+    }
+
+    /** What has kept the value of the start is right again, unless it was created while the value was another. */
+    private PropertyUse withValueOfStart(PropertyUse use, boolean wasOther) {
+        if (!wasOther && use.state() != PropertyState.NOT_USED) {
+            return PropertyUse.IN_EFFECT;
+        }
+        String holder = use.holder();
+        if (holder == null) {
+            return use;
+        }
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return Stream.concat(Stream.of(holder), Stream.of(beans.getDependentBeans(holder)))
+                .filter(name -> beans.containsSingleton(name) && !singletonsOfStart.contains(name)).findFirst()
+                .map(name -> PropertyUse.unknown("bean '" + name + "' was created after the first change"))
+                .orElse(PropertyUse.IN_EFFECT);
+    }
+
+    private static void log(String item, List<PropertyReport> reports, List<PropertyReport> before) {
+        Set<PropertyReport> old = Set.copyOf(before);
+        Map<PropertyState, List<PropertyReport>> byState = reports.stream().filter(report -> !old.contains(report))
+                .collect(Collectors.groupingBy(PropertyReport::state, LinkedHashMap::new, Collectors.toList()));
+        byState.forEach((state, group) -> {
+            String names = group.stream().limit(MAX_LOGGED)
+                    .map(report -> report.name() + (report.detail() == null ? "" : " (" + report.detail() + ")"))
+                    .collect(Collectors.joining("; ", "", group.size() > MAX_LOGGED ? "; and more" : ""));
+            String shown = state.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("needs", "needs a");
+            if (state == PropertyState.NEEDS_RESTART || state == PropertyState.OVERRIDDEN) {
+                LOG.warn("Configuration {}, {}: {}", item, shown, names);
+            } else {
+                LOG.info("Configuration {}, {}: {}", item, shown, names);
+            }
+        });
+    }
+}

@@ -1,0 +1,25 @@
+package dev.roster.spring.config;
+
+import dev.roster.api.config.PropertyState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a changed property does for one of its consumers.
+ *
+ * @param holder the bean that has kept the value since its creation, or {@link #START}; null if there is none
+ * @param detail shown to users, so without the value
+ */
+record PropertyUse(PropertyState state, @Nullable String holder, @Nullable String detail) {
+    /** The holder of what the start has read outside of any bean. */
+    static final String START = "";
+
+    static final PropertyUse IN_EFFECT = new PropertyUse(PropertyState.IN_EFFECT, null, null);
+
+    static PropertyUse needsRestart(String holder, String detail) {
+        return new PropertyUse(PropertyState.NEEDS_RESTART, holder, detail);
+    }
+
+    static PropertyUse unknown(String detail) {
+        return new PropertyUse(PropertyState.UNKNOWN, null, detail);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.roster.spring.effects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.config.PropertyReport;
+import dev.roster.spring.config.PropertyStates;
+import dev.roster.spring.config.RosterConfigSource;
+import dev.roster.spring.testing.Applications;
+import dev.roster.spring.testing.FakeRoster;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The state that is reported for each way of using a property. */
+class PropertyStatesTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @RegisterExtension
+    final Applications applications = new Applications();
+
+    private final FakeRoster roster = applications.roster();
+
+    private ConfigurableApplicationContext run(String... arguments) {
+        return applications.run(WebApplicationType.NONE, Shop.class,
+                Stream.concat(Stream.of("--spring.config.import=roster:"), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    private static RosterConfigSource.Report item(ConfigurableApplicationContext context, String name) {
+        return context.getBean(RosterConfigSource.class).reports().stream()
+                .filter(report -> report.item().name().equals(name)).findFirst().orElseThrow();
+    }
+
+    private Map<String, String> publish(ConfigurableApplicationContext context, String name, String content) {
+        long before = item(context, name).current();
+        roster.publish(name, content);
+        await().atMost(PATIENCE).until(() -> item(context, name), item -> item.current() > before
+                && (item.applied() == item.current() || Long.valueOf(item.current()).equals(item.rejected())));
+        return states(context, name);
+    }
+
+    private static Map<String, String> states(ConfigurableApplicationContext context, String name) {
+        return context.getBean(PropertyStates.class).of(item(context, name)).stream().collect(Collectors.toMap(
+                PropertyReport::name, one -> one.state() + (one.detail() == null ? "" : ": " + one.detail())));
+    }
+
+    @Test
+    void theConsumerInTheWorstStateDecides() {
+        // The setting, and its state.
+        List<String[]> cases = """
+                shop.live: 1 | IN_EFFECT
+                shop.rates.eur: 1 | IN_EFFECT
+                shop.hosts: [a, b] | IN_EFFECT
+                shop.retry.pause: 1 | IN_EFFECT
+                banner.text: a | IN_EFFECT
+                report.title: a | IN_EFFECT
+                each-time: a | IN_EFFECT
+                logging.level.shop: debug | IN_EFFECT
+                shop.copied: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.checkout
+                shop.base: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.checkout
+                shop.retry.attempts: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.checkout
+                shop.indirect: 1 | NEEDS_RESTART: bean 'catalog' read it once, in Shop.catalog
+                shop.atReady: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.Checkout.ready
+                shop.in_expression: 1 | NEEDS_RESTART: @Value in bean 'checkout' keeps the old value
+                shop.flag: true | NEEDS_RESTART: a condition, such as @ConditionalOnProperty, read it at the start
+                banner.color: red | NEEDS_RESTART: bean 'catalog' read it once, in Shop.catalog
+                footer: a | NEEDS_RESTART: @Value in bean 'checkout' keeps the old value
+                cleanup: 0 0 1 * * * | NEEDS_RESTART: @Scheduled in bean 'checkout' keeps the old value
+                read-at-start: a | NEEDS_RESTART: bean 'catalog' read it once, in Shop.catalog
+                limits.maxAmount: 2 | NEEDS_RESTART: Shop.Limits is immutable, and injected into bean 'checkout'
+                logging.pattern.file: a | NEEDS_RESTART: it is read once, at the start
+                spring.task.execution.pool.core-size: 2 | NEEDS_RESTART: what was built from TaskExecutionProperties keeps the old value
+                shop.cached: 1 | UNKNOWN: Shop.Checkout.cached reads it and may cache it
+                shop.in-lambda: 1 | UNKNOWN: bean 'supplier' may have read it only once, in Shop.supplier
+                shop.in-child: 1 | UNKNOWN: bean 'shop' may have read it only once, in OfChildContext.weight
+                by-hand.key: a | UNKNOWN: Shop has bound its prefix by itself
+                shop.lvie: 1 | NOT_USED
+                limits.typo: 1 | NOT_USED
+                server.prot: 1 | NOT_USED
+                computed: a | NOT_USED
+                injected.size: 1 | OVERRIDDEN: set by the command line
+                """.lines().map(line -> line.split(" \\| ")).toList();
+        roster.publish("orders", "unchanged: 1");
+        ConfigurableApplicationContext context = run("--injected.SIZE=7");
+
+        Map<String, String> states = publish(context, "orders",
+                cases.stream().map(one -> one[0]).collect(Collectors.joining("\n", "unchanged: 1\n", "")));
+
+        assertThat(states).containsExactlyInAnyOrderEntriesOf(
+                cases.stream().collect(Collectors.toMap(one -> one[0].split(":")[0], one -> one[1])));
+        assertThat(context.getBean(MeterRegistry.class).get("roster.config.properties").tag("state", "not_used").gauge()
+                .value()).isEqualTo(4);
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(roster.reports()).last().asString()
+                .contains("{\"name\":\"shop.live\",\"state\":\"in_effect\",\"version\":2}"));
+
+        assertThat(context.getBean(Shop.Checkout.class).lookUp("computed")).isEqualTo("a");
+        assertThat(states(context, "orders")).containsEntry("computed", "IN_EFFECT");
+    }
+
+    @Test
+    void followsPropertiesFromVersionToVersion() {
+        roster.publish("application", "amount: 1\nfooter: shared").publish("orders", """
+                limits.max-amount: ${amount}
+                footer: one
+                shop: {live: 1, hosts: [a, b], rates: {eur: 1}, copied: 1}
+                """);
+        ConfigurableApplicationContext context = run("--shop.copied=7");
+        assertThat(states(context, "orders")).isEqualTo(Map.of("shop.copied", "OVERRIDDEN: set by the command line"));
+        assertThat(states(context, "application")).isEmpty();
+
+        assertThat(publish(context, "application", "amount: 2\nfooter: other")).isEqualTo(Map.of("amount",
+                "NEEDS_RESTART: through limits.max-amount: Shop.Limits is immutable, and injected into bean 'checkout'",
+                "footer", "OVERRIDDEN: set by item 'orders'"));
+        assertThat(publish(context, "application", "amount: 1")).as("back at the value of the start")
+                .isEqualTo(Map.of("amount", "IN_EFFECT", "footer", "IN_EFFECT"));
+
+        String kept = "limits.max-amount: ${amount}\nshop.hosts: [a]\n";
+        assertThat(publish(context, "orders", kept + "report.title: a\ninjected.size: 1\ntypo: 1"))
+                .containsEntry("shop.live", "IN_EFFECT").containsEntry("shop.hosts", "IN_EFFECT")
+                .containsEntry("shop.rates.eur", "IN_EFFECT").containsEntry("typo", "NOT_USED")
+                .containsEntry("footer", "NEEDS_RESTART: @Value in bean 'checkout' keeps the old value");
+        assertThat(context.getBean(Shop.Checkout.class).describe()).startsWith("0 7[a]{}");
+
+        assertThat(context.getBean("report")).hasToString("a");
+        assertThat(publish(context, "orders", kept)).doesNotContainKey("typo")
+                .containsEntry("report.title", "UNKNOWN: bean 'report' was created after the first change")
+                .containsEntry("injected.size",
+                        "UNKNOWN: it was removed, and the default of Shop.Injected is not known")
+                .hasEntrySatisfying("footer", state -> assertThat(state).startsWith("NEEDS_RESTART"));
+
+        assertThat(publish(context, "orders", "limits.max-amount: many"))
+                .containsEntry("limits.max-amount", "REJECTED: expected int");
+        assertThat(context.getBean(PropertyStates.class).of(item(context, "orders")).get(0).name())
+                .isEqualTo("limits.max-amount");
+    }
+}
