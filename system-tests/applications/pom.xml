@@ -15,6 +15,8 @@
         <module>boot-3.5</module>
         <module>boot-4.2</module>
         <module>kotlin</module>
+        <module>cloud-3.5</module>
+        <module>cloud-4.2</module>
     </modules>
 
     <properties>
