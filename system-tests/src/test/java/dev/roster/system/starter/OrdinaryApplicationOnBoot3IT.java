@@ -1,0 +1,12 @@
+package dev.roster.system.starter;
+
+import org.junit.jupiter.api.Tag;
+
+/** {@link OrdinaryApplicationContract} on Spring Boot 3.5. */
+@Tag("e2e")
+class OrdinaryApplicationOnBoot3IT extends OrdinaryApplicationContract {
+
+    OrdinaryApplicationOnBoot3IT() {
+        super(BootLine.BOOT_3_5);
+    }
+}
