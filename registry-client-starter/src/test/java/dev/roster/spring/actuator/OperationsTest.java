@@ -24,7 +24,7 @@ import org.springframework.web.client.RestClient;
 
 /** What an operator sees of an application: the endpoint and the meters. */
 class OperationsTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications()

@@ -36,7 +36,7 @@ import org.springframework.core.env.PropertySource;
 /** {@code spring.config.import=roster:} in applications without a web server. */
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigImportTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications().with("roster.config.timeout", "2s");

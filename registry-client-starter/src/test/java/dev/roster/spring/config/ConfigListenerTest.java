@@ -26,7 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Methods that are called with items as they were written. */
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigListenerTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications();

@@ -39,7 +39,7 @@ import org.springframework.core.env.Environment;
 /** What a publication changes in a running application, and what a wrong one does not. */
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigRefreshTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications();

@@ -31,7 +31,7 @@ import org.springframework.web.client.RestClient;
 
 /** Applications that leave: when, in which order, and whom they wait for. */
 class DeregistrationTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications()

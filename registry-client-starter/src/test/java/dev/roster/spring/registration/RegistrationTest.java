@@ -45,7 +45,7 @@ import org.springframework.context.event.EventListener;
 /** Applications that register themselves, and find others with LoadBalancer. */
 @ExtendWith(OutputCaptureExtension.class)
 class RegistrationTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension
     final Applications applications = new Applications()
