@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.bind.BindMethod;
@@ -57,7 +58,9 @@ final class SelectiveRebinder extends ConfigurationPropertiesRebinder {
         if (!changed) {
             return;
         }
-        if (bean.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT) {
+        // A rebind destroys the bean first, which would close a connection pool for good.
+        boolean pool = bean.getInstance() instanceof DataSource && bean.getInstance() instanceof AutoCloseable;
+        if (!pool && bean.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT) {
             if (!CLOUD_RESETS) {
                 resetRemoved(name, prefix, keys);
             }

@@ -79,6 +79,17 @@ class HikariPoolsTest {
     }
 
     @Test
+    void keepsAPoolOpenThatSpringCloudsListDoesNotCover() throws SQLException {
+        start("", "--spring.cloud.refresh.never-refreshable=another");
+        query("select 1");
+
+        application.accept(base + "db.maximum-pool-size=3");
+
+        assertThat(pool.getMaximumPoolSize()).isEqualTo(3);
+        assertThat(query("select current_user")).isEqualTo("ANN");
+    }
+
+    @Test
     void resizesARunningPool() throws SQLException {
         start("db.maximum-pool-size=4");
         query("select 1");
