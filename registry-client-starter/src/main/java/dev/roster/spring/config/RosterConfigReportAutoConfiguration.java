@@ -2,6 +2,7 @@ package dev.roster.spring.config;
 
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.RosterApplicationHealthAutoConfiguration;
+import dev.roster.spring.registration.RosterRegistration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -16,7 +17,8 @@ public final class RosterConfigReportAutoConfiguration {
 
     @Bean
     RosterConfigReports rosterConfigReports(RosterConfigSource source, ObjectProvider<ApplicationHealth> health,
-            ObjectProvider<PropertyStates> states) {
-        return new RosterConfigReports(source, health.getIfAvailable(), states.getIfAvailable());
+            ObjectProvider<PropertyStates> states, ObjectProvider<RosterRegistration> registration) {
+        return new RosterConfigReports(source, health.getIfAvailable(), states.getIfAvailable(),
+                registration.getIfUnique());
     }
 }

@@ -8,6 +8,8 @@ import dev.roster.client.ConfigReporter;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.ApplicationHealth.State;
+import dev.roster.spring.health.ApplicationHealthChangedEvent;
+import dev.roster.spring.registration.RosterRegistration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +17,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Tells Roster what becomes of configuration in the application, and whether it is well: by the client's threads, so that the
  * application never waits.
  */
-final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source {
+final class RosterConfigReports
+        implements
+            SmartLifecycle,
+            ConfigReporter.Source,
+            ApplicationListener<ApplicationHealthChangedEvent> {
 
     /** What Roster takes: items of a report, errors and properties of an item, characters of a text. */
     private static final int MAX_ITEMS = 100;
@@ -32,6 +39,7 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
     private final RosterConfigSource source;
     private final @Nullable ApplicationHealth health;
     private final @Nullable PropertyStates states;
+    private final @Nullable RosterRegistration registration;
     private volatile @Nullable ConfigReporter reporter;
 
     /**
@@ -39,12 +47,14 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
      *
      * @param health asked whether the application is well, null if nobody knows
      * @param states null if the application does not refresh with Roster's refresher
+     * @param registration null if the application does not register
      */
     RosterConfigReports(RosterConfigSource source, @Nullable ApplicationHealth health,
-            @Nullable PropertyStates states) {
+            @Nullable PropertyStates states, @Nullable RosterRegistration registration) {
         this.source = source;
         this.health = health;
         this.states = states;
+        this.registration = registration;
     }
 
     @Override
@@ -71,6 +81,15 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
         return reporter != null;
     }
 
+    // A gray release may bake for less time than there is between the reporter's own health checks.
+    @Override
+    public void onApplicationEvent(ApplicationHealthChangedEvent event) {
+        ConfigReporter running = reporter;
+        if (running != null) {
+            running.changed();
+        }
+    }
+
     @Override
     public Map<String, DeliveryReportRequest> reports() {
         Map<String, List<ItemDeliveryRequest>> items = new TreeMap<>();
@@ -83,9 +102,16 @@ final class RosterConfigReports implements SmartLifecycle, ConfigReporter.Source
         }
         Boolean healthy = healthy();
         Map<String, DeliveryReportRequest> reports = new TreeMap<>();
-        items.forEach((namespace, ofNamespace) -> reports.put(namespace,
-                new DeliveryReportRequest(cut(source.application(), 128), healthy, ofNamespace)));
+        items.forEach((namespace, ofNamespace) -> reports.put(namespace, report(namespace, healthy, ofNamespace)));
         return reports;
+    }
+
+    private DeliveryReportRequest report(String namespace, @Nullable Boolean healthy, List<ItemDeliveryRequest> items) {
+        String application = cut(source.application(), 128);
+        RosterRegistration own = registration;
+        return own == null || own.getPort() <= 0 || !namespace.equals(source.namespace())
+                ? new DeliveryReportRequest(application, healthy, items)
+                : new DeliveryReportRequest(application, healthy, items, own.getServiceId(), own.getInstanceId());
     }
 
     private @Nullable Boolean healthy() {
