@@ -2,11 +2,13 @@ package dev.roster.spring.config;
 
 import dev.roster.api.config.PropertyState;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 
 /**
  * What is known about the properties of Spring and other libraries. A refresh binds their properties beans again, but
@@ -54,6 +56,24 @@ final class LibraryProperties {
         return once && !maybeAgain
                 ? PropertyUse.needsRestart(bean.name(), "what was built from " + bean.label() + " keeps the old value")
                 : PropertyUse.unknown(bean.label() + " has the value, but its library may have read it only once");
+    }
+
+    /** Returns whether a bean is Resilience4j's registry for the property, in {@code @RefreshScope} as on Boot 4. */
+    static boolean isRefreshedRegistry(DefinedBean bean, ConfigurationPropertyName property) {
+        return bean.isRefreshScoped() && bean.maker().getName().startsWith("io.github.resilience4j.")
+                && isBelow(property, "resilience4j") && property.getNumberOfElements() > 2
+                && bean.type().getSimpleName().toLowerCase(Locale.ROOT)
+                        .matches("(inmemory)?" + property.getElement(1, Form.UNIFORM) + "registry");
+    }
+
+    /** Returns whether a property of Resilience4j is one of a named instance, as opposed to a shared configuration. */
+    static boolean isOfInstance(ConfigurationPropertyName property) {
+        return property.getElement(2, Form.UNIFORM).equals("instances");
+    }
+
+    /** Returns whether a class hands out circuit breakers, retries and the like. */
+    static boolean createsFromRegistry(String type) {
+        return type.matches("io\\.github\\.resilience4j\\..*Registry|org\\.springframework\\..*CircuitBreakerFactory");
     }
 
     private static boolean isBelow(ConfigurationPropertyName property, String... parents) {

@@ -116,7 +116,7 @@ final class PropertyConsumers {
         } else if (!isRebound(bean)) {
             return List.of(PropertyUse.needsRestart(bean.name(), bean.label() + " keeps the old value"));
         } else {
-            uses.add(own ? PropertyUse.IN_EFFECT : LibraryProperties.of(bean, change.name(), factory));
+            uses.add(own ? PropertyUse.IN_EFFECT : ofLibrary(bean, change));
             if (!change.isSet() && uses.get(0).state() == PropertyState.IN_EFFECT) {
                 uses.add(ofRemoval(bean, path));
             }
@@ -130,6 +130,19 @@ final class PropertyConsumers {
             uses.add(PropertyUse.unknown("a library may have copied it from " + bean.label()));
         }
         return uses;
+    }
+
+    private PropertyUse ofLibrary(DefinedBean bean, Change change) {
+        if (beans.stream().noneMatch(other -> LibraryProperties.isRefreshedRegistry(other, change.name()))) {
+            return LibraryProperties.of(bean, change.name(), factory);
+        }
+        // Annotations ask the registry on each call; code may keep what it got.
+        List<MethodCode> users = copies.methods(method -> method.calls.stream()
+                .anyMatch(call -> LibraryProperties.createsFromRegistry(call.owner())));
+        boolean kept = !change.scopeRefreshed() || !copies.of(users, method -> false).isEmpty();
+        return kept || !LibraryProperties.isOfInstance(change.name())
+                ? PropertyUse.unknown("Resilience4j's registry has the value, but code may keep an older instance")
+                : PropertyUse.IN_EFFECT;
     }
 
     private Stream<String> dependents(DefinedBean bean) {

@@ -56,7 +56,13 @@ class PropertyStatesIT {
 
     private HttpServer backend;
 
-    private record Row(String property, String first, String second, String probe, String expected) {}
+    private record Row(String property, String first, String second, String probe, String states) {
+
+        String expected(BootLine line) {
+            String[] byLine = states.split(", ");
+            return byLine[Math.min(line.ordinal(), byLine.length - 1)];
+        }
+    }
 
     /** The fixed settings and the rows of an application. */
     private record Table(List<String> fixed, List<Row> rows) {
@@ -159,6 +165,9 @@ class PropertyStatesIT {
                         seen -> !seen.equals(before.get(row))));
             }
         }
+        await().atMost(Application.PATIENCE)
+                .untilAsserted(() -> assertThat(ROSTER.client().configs().adoption(name).toString())
+                        .as("the server has taken the states").contains("NEEDS_RESTART"));
         Map<Row, String> restarted = observe(application.start(arguments), table);
 
         SoftAssertions softly = new SoftAssertions();
@@ -168,7 +177,7 @@ class PropertyStatesIT {
             String state = report.path("state").asString();
             System.out.println(String.join(" | ", "| " + line.version(), row.property(), state, before.get(row),
                     refreshed.get(row), restarted.get(row), report.path("detail").asString("") + " |"));
-            softly.assertThat(state).as("state of %s", row.property()).isEqualTo(row.expected());
+            softly.assertThat(state).as("state of %s", row.property()).isEqualTo(row.expected(line));
             softly.assertThat(refreshed.get(row)).as("behavior with %s, which is %s", row.property(), state)
                     .isEqualTo((state.equals("in_effect") ? restarted : before).get(row));
             softly.assertThat(restarted.get(row).equals(before.get(row))).as("%s does nothing", row.property())
