@@ -104,10 +104,11 @@ public final class UnhealthyInstances {
         KeyValue host = view.find(hostKey).orElse(null);
         KeyValue replaced = live == null ? earlier : live;
         RegisteredInstance before = replaced == null ? null : InstanceRecord.read(replaced);
-        if (before == null) {
-            limits.checkUnhealthy(which.service(), view);
-        } else if (before.registration().status().isHealthy()) {
+        if (before != null && before.registration().status().isHealthy()) {
             throw new InstanceServingException(which);
+        }
+        if (earlier == null) {
+            limits.checkUnhealthy(which.service(), view);
         }
         RegisteredInstance instance = recorded(which, before, registration, failing, host);
 

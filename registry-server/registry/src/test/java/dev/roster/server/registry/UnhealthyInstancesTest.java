@@ -9,6 +9,7 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.InstanceServingException;
+import dev.roster.server.registry.RegistryException.NamespaceFullException;
 import dev.roster.server.registry.RegistryException.ServiceInUseException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.security.Caller;
@@ -130,17 +131,18 @@ class UnhealthyInstancesTest {
     }
 
     @Test
-    void isBoundedButCanAlwaysReplaceAnInstance() {
+    void isBoundedEvenWhereItReplacesAnInstance() {
         InstanceKey third = new InstanceKey(ORDERS, new InstanceId("c"));
         unhealthy.report(EDITOR, A, UP, DB);
         unhealthy.report(EDITOR, B, UP, DB);
         local.pass(Duration.ofSeconds(3));
 
         assertThatThrownBy(() -> unhealthy.report(EDITOR, third, UP, DB))
-                .isInstanceOf(RegistryException.NamespaceFullException.class);
+                .isInstanceOf(NamespaceFullException.class);
         catalog.register(EDITOR, third, UP);
-        fallIll(third);
-        assertThat(shown(third).isUnhealthy()).isTrue();
+        assertThatThrownBy(() -> fallIll(third)).isInstanceOf(NamespaceFullException.class);
+        unhealthy.report(EDITOR, A, UP, DB);
+        assertThat(local.store.view().count(RegistryKeys.unhealthy())).isEqualTo(2);
     }
 
     @Test
