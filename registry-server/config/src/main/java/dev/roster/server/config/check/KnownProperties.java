@@ -33,6 +33,9 @@ final class KnownProperties {
     /** Maximum findings per document that get a name suggestion, since each one scans all known names. */
     private static final int MAX_GUESSES = 100;
 
+    /** Maximum characters of known names that the suggestions for one document scan in all. */
+    private static final long MAX_SCANNED_CHARACTERS = 16_000_000;
+
     /** How far into a name of a document the name of an enclosing property is looked for. */
     private static final int MAX_PREFIX_CHARACTERS = 512;
 
@@ -97,6 +100,8 @@ final class KnownProperties {
         if (all.stream().anyMatch(property -> isUnknown(property, referenced))) {
             related.get().forEach(document -> addReferences(document, referenced));
         }
+        long scanned = properties.keySet().stream().mapToLong(String::length).sum();
+        long guesses = Math.min(MAX_GUESSES, MAX_SCANNED_CHARACTERS / Math.max(1, scanned));
         List<Verdict> verdicts = new ArrayList<>();
         for (DocumentProperty property : all) {
             String name = PropertyName.uniform(property.path());
@@ -105,7 +110,7 @@ final class KnownProperties {
                 checkKnown(property, name, known, referenced, verdicts);
             } else if (isUnknown(property, referenced)) {
                 String root = PropertyName.root(name);
-                String expected = (verdicts.size() < MAX_GUESSES ? nearest(name) : Optional.<String>empty())
+                String expected = (verdicts.size() < guesses ? nearest(name) : Optional.<String>empty())
                         .map(near -> "perhaps " + near).orElse("a property of the application");
                 verdicts.add(verdict(Kind.UNKNOWN, property, "is unknown", expected,
                         (uploaded.refuses() && uploadedRoots.contains(root))

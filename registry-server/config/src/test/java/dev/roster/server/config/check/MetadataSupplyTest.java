@@ -130,6 +130,22 @@ class MetadataSupplyTest {
     }
 
     @Test
+    void suggestsFewerNamesTheMoreThereAreToCompare() {
+        String tail = "x".repeat(243);
+        start(ORDERS, IntStream.range(1000, 5000).mapToObj(i -> "{\"name\":\"a." + i + tail + "y\"}")
+                .collect(Collectors.joining(",", "{\"properties\":[", "]}")));
+        String document = IntStream.range(1000, 1020).mapToObj(i -> "a." + i + tail + "z=1")
+                .collect(Collectors.joining("\n"));
+
+        List<CheckFinding> findings = ConfigChecks.of(local.store.view()).check(SHOP, "orders",
+                DocumentFormat.PROPERTIES, document);
+
+        assertThat(findings).hasSize(20);
+        assertThat(findings.getFirst().expected()).isEqualTo("perhaps a.1000" + tail + "y");
+        assertThat(findings.getLast().expected()).isEqualTo("a property of the application");
+    }
+
+    @Test
     void callsNothingUnknownWhileAFileIsMissing() {
         String own = file("server.own", "String");
         supply.offer(APP, ORDERS, List.of(hash(BOOT), hash(own)), List.of());
