@@ -43,11 +43,16 @@ public final class ConfigChecks {
     }
 
     static DocumentChecks of(ReadView view, TokenReader tokens) {
-        return new DocumentChecks(view, tokens,
-                (namespace, application, item) -> loadedWith(view, namespace, application, item));
+        return of(view, tokens, _ -> true);
     }
 
-    private static List<String> loadedWith(ReadView view, NamespaceName namespace, String application, String item) {
+    private static DocumentChecks of(ReadView view, TokenReader tokens, Predicate<ItemKey> readable) {
+        return new DocumentChecks(view, tokens,
+                (namespace, application, item) -> loadedWith(view, namespace, application, item, readable));
+    }
+
+    private static List<String> loadedWith(ReadView view, NamespaceName namespace, String application, String item,
+            Predicate<ItemKey> readable) {
         ConfigView configs = new ConfigView(view);
         List<String> contents = new ArrayList<>();
         int characters = 0;
@@ -56,7 +61,7 @@ public final class ConfigChecks {
                 ItemKey key = ConfigKeys.readHead(head.key());
                 String name = key.name().value();
                 if (characters < MAX_RELATED_CHARACTERS && !name.equals(item)
-                        && (name.equals(base) || name.startsWith(base + "-"))) {
+                        && (name.equals(base) || name.startsWith(base + "-")) && readable.test(key)) {
                     contents.add(configs.getRelease(key).content());
                     characters += contents.getLast().length();
                 }
@@ -91,11 +96,15 @@ public final class ConfigChecks {
         return LintWarnings.of(document.format(), document.content());
     }
 
-    /** Validates a document for an item, which need not exist, against the local replica. */
+    /**
+     * Validates a document for an item, which need not exist, against the local replica. The placeholders of items that
+     * the caller may not read are ignored, since findings would reveal them.
+     */
     public Result check(Caller caller, ItemKey item, Publication document) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
-        DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets));
+        DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets),
+                other -> caller.may(Role.READER, other.place()));
         String name = item.name().value();
         return new Result(
                 checks.firstFault(item.namespace(), name, document.format(), document.content()).isEmpty(),

@@ -16,6 +16,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -74,6 +75,21 @@ class ConfigChecksTest {
         assertThat(releases.rollBack(EDITOR, item("orders"), 1L, 1, null).entry().version()).isEqualTo(2);
         metadata.remove(EDITOR, SHOP, "orders");
         publish("orders-production", "server:\n  port: x\n");
+    }
+
+    @Test
+    void revealsNothingOfItemsThatTheCallerMayNotRead() {
+        ItemKey orders = new ItemKey(NamespaceName.DEFAULT, new ItemName("orders"));
+        releases.publish(EDITOR, new ItemKey(NamespaceName.DEFAULT, new ItemName("orders-prod")),
+                yaml("url: ${server.hidden}\n"), new Expectation.Absent());
+        metadata.set(EDITOR, NamespaceName.DEFAULT, "orders", METADATA, false, true);
+        Publication guess = yaml("server:\n  hidden: 1\n");
+
+        ConfigChecks.Result result = checks.check(Callers.reading(Kind.ITEMS, "orders"), orders, guess);
+
+        assertThat(result.findings()).hasSize(1);
+        assertThat(result.publishable()).isFalse();
+        assertThat(checks.check(EDITOR, orders, guess).findings()).isEmpty();
     }
 
     @Test
