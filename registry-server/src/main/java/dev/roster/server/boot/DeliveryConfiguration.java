@@ -18,7 +18,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -45,9 +44,7 @@ class DeliveryConfiguration {
     @Bean
     RegisteredIds registeredIds(Store store) {
         return (caller, namespace, ids) -> new RegistryView(store.view())
-                .instances(namespace, one -> ids.contains(one.key().id().value())
-                        && caller.may(Role.READER, one.key().service().place()), Integer.MAX_VALUE)
-                .stream().map(one -> one.key().id().value()).collect(Collectors.toSet());
+                .registeredIds(namespace, ids, service -> caller.may(Role.READER, service.place()));
     }
 
     @Bean

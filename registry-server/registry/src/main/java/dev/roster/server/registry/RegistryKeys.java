@@ -129,6 +129,12 @@ final class RegistryKeys {
         return new InstanceKey(service(text), new InstanceId(text.substring(text.indexOf(BEFORE_ID) + 1)));
     }
 
+    /** Returns the id in the key of an instance; empty for the key of a definition. */
+    static String id(Key key) {
+        String text = key.utf8();
+        return text.substring(text.indexOf(BEFORE_ID) + 1);
+    }
+
     /** Returns the service to which a definition key or instance key belongs. */
     static ServiceKey service(Key key) {
         return service(key.utf8());

@@ -9,6 +9,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -166,6 +167,19 @@ public final class RegistryView {
         return withUnhealthy
                 ? merged(instances, RegistryKeys.unhealthy(namespace), filter).stream().limit(limit).toList()
                 : instances;
+    }
+
+    /** Returns those ids that an instance of a wanted service has. Reads only keys. */
+    public Set<String> registeredIds(NamespaceName namespace, Set<String> ids, Predicate<ServiceKey> wanted) {
+        Set<String> found = new HashSet<>();
+        view.scan(RegistryKeys.all(namespace), stored -> {
+            String id = RegistryKeys.id(stored.key());
+            if (ids.contains(id) && wanted.test(RegistryKeys.service(stored.key()))) {
+                found.add(id);
+            }
+            return found.size() < ids.size();
+        });
+        return found;
     }
 
     /**
