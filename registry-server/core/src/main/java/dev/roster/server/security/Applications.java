@@ -107,13 +107,15 @@ public final class Applications {
     /**
      * Deletes an application with its tokens and all that it was granted. Its instances and configuration stay.
      *
+     * @param cleanup deletes what other modules keep for it; runs first, so that a failed call can be repeated
      * @return store revision of the change
      */
-    public long delete(Caller caller, ApplicationName name) {
+    public long delete(Caller caller, ApplicationName name, Runnable cleanup) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
+        Application present = StoredApplication.find(Outcome.await(store.linearizableView()), name)
+                .map(StoredApplication::application).orElseThrow(() -> new ApplicationNotFoundException(name));
+        cleanup.run();
         ReadView view = Outcome.await(store.linearizableView());
-        Application present = StoredApplication.find(view, name).map(StoredApplication::application)
-                .orElseThrow(() -> new ApplicationNotFoundException(name));
         AuditContext.note("application " + name, "profiles " + present.profiles(), "none");
         Key key = StoredApplication.key(name);
         List<Operation> operations = new ArrayList<>(

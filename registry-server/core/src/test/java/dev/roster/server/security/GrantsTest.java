@@ -214,7 +214,7 @@ class GrantsTest {
 
         fixture.users.delete(ADMIN, new UserName("eve"));
         assertThat(fixture.show(issued.secret()).name()).as("it depends on no user").isEqualTo("shop:orders");
-        applications.delete(ADMIN, ORDERS);
+        applications.delete(ADMIN, ORDERS, () -> {});
         applications.put(ADMIN, ORDERS, null);
         assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> fixture.show(issued.secret()));
     }

@@ -46,6 +46,22 @@ class CheckApiTest extends ServerTest {
     }
 
     @Test
+    void deletesSuppliedMetadataWithItsApplication() {
+        String application = "check-deletion/applications/orders";
+        String metadata = "check-deletion/config-metadata/orders";
+        send(put(metadata + "/supplied/policy", "{\"refuse\":true}"));
+        assertThat(send(asAdmin(BASE + application).DELETE()).statusCode()).isEqualTo(404);
+        assertThat(read(send(asAdmin(BASE + metadata)), ConfigMetadata.class).supplied())
+                .isEqualTo(new SuppliedMetadata(true, List.of()));
+        send(put(application, "{}"));
+
+        assertThat(send(asAdmin(BASE + application).DELETE()).statusCode()).isEqualTo(204);
+
+        assertThat(read(send(asAdmin(BASE + metadata)), ConfigMetadata.class).supplied())
+                .isEqualTo(new SuppliedMetadata(false, List.of()));
+    }
+
+    @Test
     void comparesADocumentWithTheCurrentVersionWithoutTellingSecrets() {
         String item = "/api/v1/namespaces/check-comparison-test/configs/orders";
         String body = "{\"format\":\"properties\",\"content\":\"same=1\\npool=%s\\nword={secret}open\"}";

@@ -6,6 +6,7 @@ import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.ApplicationName;
 import dev.roster.server.security.Applications;
@@ -36,10 +37,12 @@ final class ApplicationController {
     private static final String ALL = "/api/v1/namespaces/{namespace}/applications";
 
     private final Applications applications;
+    private final MetadataSupply metadata;
     private final ReadFence fence;
 
-    ApplicationController(Applications applications, ReadFence fence) {
+    ApplicationController(Applications applications, MetadataSupply metadata, ReadFence fence) {
         this.applications = applications;
+        this.metadata = metadata;
         this.fence = fence;
     }
 
@@ -72,7 +75,8 @@ final class ApplicationController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable String namespace, @PathVariable String application,
             HttpServletResponse response) {
-        RevisionHeader.set(response, applications.delete(caller, name(namespace, application)));
+        ApplicationName name = name(namespace, application);
+        RevisionHeader.set(response, applications.delete(caller, name, () -> metadata.remove(caller, name)));
     }
 
     @PostMapping(ALL + "/{application}/tokens")
