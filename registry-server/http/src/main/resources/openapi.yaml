@@ -4110,6 +4110,7 @@ paths:
         soon as the reader may no longer do what it might. A reader that gives itself a name (`subscriber`) acknowledges what
         it has taken in, and is waited for when an instance is drained. Role reader.
       parameters:
+        - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -4964,7 +4965,7 @@ paths:
     delete:
       operationId: deleteApplication
       tags: [access]
-      summary: Delete an application with its tokens and grants
+      summary: Delete an application with its tokens, grants and supplied metadata
       description: Role admin in the namespace. Its instances and configuration stay.
       parameters:
         - $ref: '#/components/parameters/namespace'

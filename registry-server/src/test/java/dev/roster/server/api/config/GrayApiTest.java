@@ -8,8 +8,12 @@ import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayRelease.Status;
 import dev.roster.server.ServerTest;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +61,19 @@ class GrayApiTest extends ServerTest {
         JsonNode versions = read(send(asAdmin(item + "/versions")), JsonNode.class);
         assertThat(versions.get("items").valueStream().map(one -> one.get("action").asString()).toList())
                 .isEqualTo(List.of("promoted", "staged", "published"));
+    }
+
+    @Test
+    void streamsTheGrayVersionOfTheSubscriberThatAnAgentNames() throws Exception {
+        start(item("relayed"), 1, DOCUMENT + ",\"steps\":[{\"instances\":[\"canary\"],\"bake\":\"PT1H\"}]");
+        HttpRequest watch = json(asAdmin("/api/v1/watch"), "POST", """
+                {"configs":[{"namespace":"gray-api","name":"relayed"}],"client":{"instance":"other"}}""")
+                .header("Roster-Snapshot-For", "canary").build();
+
+        try (HttpClient client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(watch, BodyHandlers.ofLines()).body()) {
+            assertThat(lines.filter(line -> line.startsWith("data:")).findFirst().orElseThrow()).contains("a: 2");
+        }
     }
 
     @Test

@@ -137,7 +137,10 @@ final class Streams {
     private void fetchSnapshot(UpstreamRequest request, WatchRequest wanted, StreamSubscriptions followed) {
         byte[] body = Wire.JSON
                 .writeValueAsBytes(new WatchRequest(wanted.services(), wanted.configs(), null, wanted.client()));
-        try (UpstreamResponse reply = servers.send(request.withBody(body));
+        // The name selects gray versions. In the body it would make this stream replace the real one in drains.
+        String subscriber = wanted.subscriber();
+        UpstreamRequest named = subscriber == null ? request : request.withHeader("Roster-Snapshot-For", subscriber);
+        try (UpstreamResponse reply = servers.send(named.withBody(body));
                 EventReader events = new EventReader(room, followed::keep, _ -> {})) {
             byte[] piece = new byte[Buffer.PIECE_BYTES];
             while (reply.status() == 200 && events.awaitsSnapshot()) {

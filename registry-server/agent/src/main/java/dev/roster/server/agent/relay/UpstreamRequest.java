@@ -7,6 +7,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,12 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
 
     UpstreamRequest withBody(byte[] other) {
         return new UpstreamRequest(method, target, headers, authorization, BodyPublishers.ofByteArray(other), reads,
+                patience);
+    }
+
+    UpstreamRequest withHeader(String name, String value) {
+        return new UpstreamRequest(method, target,
+                Stream.concat(headers.stream(), Stream.of(Map.entry(name, value))).toList(), authorization, body, reads,
                 patience);
     }
 

@@ -136,6 +136,24 @@ class RelayTest {
     }
 
     @Test
+    void namesTheSubscriberOfASnapshotWithoutReplacingItsStream() throws Exception {
+        List<String> bodies = new CopyOnWriteArrayList<>();
+        answer = exchange -> {
+            bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            reply(exchange, 200, "");
+        };
+
+        HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + listener.port() + Streams.PATH))
+                .header("Authorization", "Bearer a").POST(BodyPublishers.ofString("""
+                        {"configs":[{"name":"orders"}],"since":1,"client":{"instance":"a"},"subscriber":"canary"}"""))
+                .timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString());
+
+        assertThat(bodies).hasSize(2);
+        assertThat(bodies.getLast()).doesNotContain("canary");
+        assertThat(got.getLast().get("Roster-Snapshot-For")).containsExactly("canary");
+    }
+
+    @Test
     void repeatsAWriteOnlyIfItWasNotDone() throws Exception {
         loseLeader();
         assertThat(send("POST", "/api/v1/x").body()).isEqualTo(NO_LEADER);

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -77,10 +78,11 @@ final class WatchController {
     @RequiresRole(value = Role.READER, anywhere = true)
     @NotAudited(because = "it only reads")
     void watch(Caller caller, ReadOptions options, @RequestParam(required = false) @Nullable String secrets,
+            @RequestHeader(name = "Roster-Snapshot-For", required = false) @Nullable String snapshotFor,
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) throws IOException {
         SecretsAccess access = SecretsAccess.of(caller, secrets);
-        WatchSelection interest = WatchRequestReader.interest(body, caller.address());
+        WatchSelection interest = WatchRequestReader.interest(body, caller.address(), snapshotFor);
         access.check(interest);
         Long since = WatchRequestReader.since(body);
         SubscriberName name = WatchRequestReader.subscriber(body);

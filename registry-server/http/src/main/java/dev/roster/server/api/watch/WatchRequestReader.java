@@ -38,8 +38,17 @@ final class WatchRequestReader {
      * Reads what to watch.
      *
      * @param address where the request comes from
+     * @param snapshotFor the subscriber whose gray versions a request without a name wants, null for none
      */
-    static WatchSelection interest(WatchRequest sent, String address) {
+    static WatchSelection interest(WatchRequest sent, String address, @Nullable String snapshotFor) {
+        String subscriber = sent.subscriber();
+        if (subscriber == null && snapshotFor != null) {
+            try {
+                subscriber = new SubscriberName(snapshotFor).value();
+            } catch (InvalidArgumentException e) {
+                throw ProblemException.invalidArgument("Roster-Snapshot-For", e.value(), e.expected());
+            }
+        }
         return new WatchSelection(
                 read("services", sent.services(),
                         (path, target) -> named(path, target,
@@ -47,7 +56,7 @@ final class WatchRequestReader {
                 read("configs", sent.configs(),
                         (path, target) -> named(path, target,
                                 (namespace, name) -> new ItemKey(namespace, new ItemName(name)))),
-                client(sent.client(), address).withSubscriber(sent.subscriber()),
+                client(sent.client(), address).withSubscriber(subscriber),
                 read("keys", sent.keys(), WatchRequestReader::keys));
     }
 
