@@ -2,6 +2,7 @@ package dev.roster.console.access;
 
 import dev.roster.api.config.DeniedItems;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Roster;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration items that instances of a service report they may not read, and the grants that would help. Clients
- * write that report, so a grant is offered only on single items, only to the application that has the service's name,
- * and only to an admin, who sees it in full.
+ * write that report, so a grant is offered only to the application that has the service's name, only on items that
+ * Spring loads for it, and only to an admin, who sees it in full.
  *
  * @param instances how many instances report a denial
  * @param holder the application as grants name it; null if there is none, or the user may not see applications
@@ -23,12 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeniedAccess(int instances, List<Item> items, @Nullable String holder, boolean admin) {
     private static final int MAX_ITEMS = 20;
+    private static final String SHARED = "application";
 
     /**
      * A denied item.
      *
      * @param granted whether the application is known to have the grant by now
-     * @param offered whether the user can give the grant
+     * @param offered whether the button gives the grant
      */
     public record Item(String namespace, String name, boolean granted, boolean offered) {
 
@@ -36,6 +38,19 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
             int slash = text.indexOf('/');
             return new Item(slash < 0 ? ownNamespace : text.substring(0, slash), text.substring(slash + 1), false,
                     false);
+        }
+
+        /** Returns whether this is an application's own or shared item, and does not belong to another one. */
+        boolean isLoadedBy(String ns, String application, List<Application> all) {
+            String base = isBelow(application) ? application : SHARED;
+            return namespace.equals(ns) && isBelow(base) && all.stream()
+                    .filter(other -> !other.name().equals(application) && !other.name().equals(SHARED))
+                    .noneMatch(other -> (other.name().length() > base.length() && isBelow(other.name()))
+                            || other.profiles().stream().anyMatch(one -> name.equals(other.name() + "-" + one)));
+        }
+
+        private boolean isBelow(String base) {
+            return name.equals(base) || name.startsWith(base + "-");
         }
 
         Grant grant() {
@@ -52,7 +67,8 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
             return null;
         }
         boolean admin = rights.may(Role.ADMIN, ns);
-        String holder = admin && ApplicationsController.find(roster, ns, service).isPresent()
+        List<Application> all = admin ? applications(roster, ns) : List.of();
+        String holder = all.stream().anyMatch(one -> one.name().equals(service))
                 ? "application:" + ns + ":" + service
                 : null;
         Map<String, Held> held = new HashMap<>();
@@ -63,9 +79,14 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
                     }
                     Held present = held.computeIfAbsent(item.namespace(), where -> Held.find(roster, where, holder));
                     boolean granted = present.with(item.grant()).equals(present.grants());
-                    return new Item(item.namespace(), item.name(), granted, !granted);
+                    return new Item(item.namespace(), item.name(), granted,
+                            !granted && item.isLoadedBy(ns, service, all));
                 }).toList();
         return new DeniedAccess(reports.size(), items, holder, admin);
+    }
+
+    static List<Application> applications(Roster roster, String ns) {
+        return AllPages.of(query -> roster.listApplications(ns, query)).toList();
     }
 
     /** Returns the items that the form grants; empty if there are none. */

@@ -1,6 +1,7 @@
 package dev.roster.console.access;
 
 import dev.roster.api.config.DeniedItems;
+import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
 import dev.roster.console.access.DeniedAccess.Item;
@@ -10,7 +11,6 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,16 +27,15 @@ class DeniedAccessController {
     String grant(@PathVariable String ns, @PathVariable String application, @RequestParam String items, Rights rights,
             Roster roster, RedirectAttributes redirect) {
         rights.require(Role.ADMIN, ns);
-        Map<String, List<Item>> byNamespace = DeniedItems.in(Map.of(DeniedItems.METADATA, items)).stream()
-                .map(text -> Item.parse(text, ns)).collect(Collectors.groupingBy(Item::namespace));
-        if (byNamespace.isEmpty()) {
+        List<Item> wanted = DeniedItems.in(Map.of(DeniedItems.METADATA, items)).stream()
+                .map(text -> Item.parse(text, ns)).toList();
+        List<Application> all = DeniedAccess.applications(roster, ns);
+        if (wanted.isEmpty() || !wanted.stream().allMatch(item -> item.isLoadedBy(ns, application, all))) {
             Flash.problem(redirect, "denied.nothing");
             return SERVICE;
         }
-        byNamespace.keySet().forEach(namespace -> rights.require(Role.ADMIN, namespace));
         try {
-            byNamespace.forEach(
-                    (namespace, wanted) -> add(roster, namespace, "application:" + ns + ":" + application, wanted));
+            add(roster, ns, "application:" + ns + ":" + application, wanted);
             Flash.done(redirect, "denied.done", application);
         } catch (RefusedException e) {
             if (!e.is("conflict") && !e.is("holder-not-found")) {

@@ -72,9 +72,42 @@ class DeniedItemsPagesTest extends ConsoleTest {
         assertThat(browser.notice()).startsWith("“billing” may read the items now.");
         assertThat(grants(namespace)).containsExactlyInAnyOrder(reader("earlier"), reader("application-prod"),
                 reader("billing-prod"));
-        assertThat(grants(other)).containsExactly(reader("limits"));
+        assertThat(send(asAdmin("/api/v1/namespaces/" + other + "/grants")).body()).doesNotContain("limits");
         assertThat(browser.page().select("#denied form")).isEmpty();
         assertThat(browser.page().select("#denied").text()).contains("Granted.");
+    }
+
+    @Test
+    void offersOnlyTheItemsOfTheApplicationItself() {
+        call("PUT", "/applications/billing", "{}");
+        call("PUT", "/applications/billing-api", "{}");
+        registerDenied("billing-prod,billing-api,billing-api-prod,billingx,payroll,others/billing-prod");
+        signInAsAdmin();
+
+        open("/services/billing");
+
+        assertThat(browser.page().select("#denied input[name=items]").val()).isEqualTo(namespace + "/billing-prod");
+        assertThat(browser.page().select("#denied").text()).contains("The names come from the instances");
+        assertThat(browser.page().select("#denied li a").eachAttr("href")).hasSize(5)
+                .contains("/console/ns/others/access", "/console/ns/" + namespace + "/access");
+
+        call("PUT", "/applications/billing-prod", "{}");
+        browser.press(browser.button("Grant to application:" + namespace + ":billing"), Map.of());
+
+        assertThat(send(here("/grants")).body()).doesNotContain("\"billing-prod\"");
+    }
+
+    @Test
+    void keepsTheOfferOutOfLiveRefreshes() {
+        call("PUT", "/applications/billing", "{}");
+        registerDenied("billing-prod");
+        signInAsAdmin();
+
+        for (String page : List.of("/services/billing", "/services/billing/instances/one")) {
+            open(page);
+            assertThat(browser.page().select("#denied form")).hasSize(1);
+            assertThat(browser.page().select("[data-live] #denied")).isEmpty();
+        }
     }
 
     @Test
