@@ -6,6 +6,7 @@ import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayRelease.Status;
 import dev.roster.api.config.GrayStep;
+import dev.roster.api.config.GrayWarning;
 import dev.roster.console.delivery.StateCounts;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How a gray release goes, and what comes next. */
@@ -57,7 +59,7 @@ record ReleaseView(GrayRelease release) {
         if (now.failed() + now.unhealthy() > 0) {
             return "troubled";
         }
-        if (applied() == 0) {
+        if (tried() == 0) {
             return now.clients() == 0 ? "silent" : "untried";
         }
         return states().in(ClientState.IN_EFFECT) == now.clients() ? "well" : "unproven";
@@ -70,11 +72,19 @@ record ReleaseView(GrayRelease release) {
 
     /** How many clients must have tried the version before an automatic step. */
     public int needed() {
-        return Math.max(release.minClients(), states().total() > applied() ? 1 : 0);
+        return Math.max(release.minClients(), warnings().anyMatch(GrayWarning::blocking) ? 1 : 0);
     }
 
-    private int applied() {
-        return Objects.requireNonNullElse(release.adoption().applied(), release.adoption().clients());
+    /** At least this many have tried it. One that needs a restart only for an earlier version causes no warning. */
+    private int tried() {
+        int applied = Objects.requireNonNullElse(release.adoption().applied(), release.adoption().clients());
+        return warnings().anyMatch(one -> one.code().equals("not-tried"))
+                ? applied
+                : Math.max(applied, states().total());
+    }
+
+    private Stream<GrayWarning> warnings() {
+        return Objects.requireNonNullElse(release.warnings(), List.<GrayWarning>of()).stream();
     }
 
     /** The end of the key of the sentence about what comes next. */
@@ -82,7 +92,7 @@ record ReleaseView(GrayRelease release) {
         if (paused() || !release.automatic()) {
             return paused() ? "paused" : "asked";
         }
-        if (applied() < needed()) {
+        if (tried() < needed()) {
             return "few";
         }
         return atLastStep() ? "all" : "step";

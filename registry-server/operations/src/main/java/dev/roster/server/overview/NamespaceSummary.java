@@ -53,12 +53,12 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
     /** Returns the other items with a property that is not known to be in effect, first the {@link #untriedItems}. */
     public List<ItemAdoption> ineffectiveItems() {
         return items.stream().filter(item -> item.failed() == 0 && item.states().notInEffect() > 0)
-                .sorted(Comparator.comparingInt(item -> -item.states().untried())).toList();
+                .sorted(Comparator.comparingInt(item -> -item.states().notApplied())).toList();
     }
 
     /** Returns those for which a client waits for a restart, or overrides a property that the version changed. */
     public List<ItemAdoption> untriedItems() {
-        return only(ineffectiveItems(), item -> item.states().untried() > 0);
+        return only(ineffectiveItems(), item -> item.states().notApplied() > 0);
     }
 
     /** Returns the change sets that were not published at their time. */

@@ -51,6 +51,11 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
             return new Count(version, 0, 0, 0, 0, 0);
         }
 
+        /** Returns how many run with all that the version changed, even if an earlier one still needs a restart. */
+        public int tried() {
+            return applied + states.notApplied() - states.untried();
+        }
+
         Count plus(Count other) {
             return new Count(version, clients + other.clients, applied + other.applied, fetched + other.fetched,
                     failed + other.failed, unhealthy + other.unhealthy, states.plus(other.states));

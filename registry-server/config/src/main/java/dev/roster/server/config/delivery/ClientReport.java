@@ -112,9 +112,20 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         boolean isApplied() {
             return switch (state()) {
                 case REJECTED, NEEDS_RESTART -> false;
-                case OVERRIDDEN -> properties.version() == 0 || properties.version() < applied;
+                case OVERRIDDEN -> !overridesChange();
                 case UNKNOWN, LOADED, NOT_USED, IN_EFFECT -> true;
             };
+        }
+
+        /** Returns whether a property that the applied version changed is overridden. */
+        boolean overridesChange() {
+            return properties.overriddenVersion() > 0 && properties.overriddenVersion() >= applied;
+        }
+
+        /** Returns whether a restart is due, unless it is known that only earlier versions need it. */
+        boolean changeAwaitsRestart() {
+            return state() == DeliveryState.NEEDS_RESTART
+                    && (properties.version() == 0 || properties.version() >= applied);
         }
 
         private static List<BindingError> rejections(PropertyStates properties) {

@@ -14,16 +14,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param worst the most urgent state
  * @param version the newest version that changed a property in that state, 0 if none did
+ * @param overriddenVersion the newest version that changed an overridden property, 0 if none did
  * @param total how many properties were reported
  * @param listed the most urgent of them, in that order
  */
-public record PropertyStates(DeliveryState worst, long version, int total, List<Property> listed) {
+public record PropertyStates(DeliveryState worst, long version, long overriddenVersion, int total,
+        List<Property> listed) {
 
     /** Maximum properties per item. */
     public static final int MAX_PROPERTIES = 100;
 
     /** The states of a client that does not report on properties. */
-    public static final PropertyStates NOT_REPORTED = new PropertyStates(DeliveryState.LOADED, 0, 0, List.of());
+    public static final PropertyStates NOT_REPORTED = new PropertyStates(DeliveryState.LOADED, 0, 0, 0, List.of());
 
     private static final Comparator<Property> ORDER = Comparator.comparing(Property::state)
             .thenComparing(Comparator.comparingLong(Property::version).reversed()).thenComparing(Property::name);
@@ -45,9 +47,12 @@ public record PropertyStates(DeliveryState worst, long version, int total, List<
             }
         }
         List<Property> sorted = properties.stream().sorted(ORDER).toList();
+        long overridden = sorted.stream().filter(one -> one.state() == DeliveryState.OVERRIDDEN)
+                .mapToLong(Property::version).max().orElse(0);
         return sorted.isEmpty()
-                ? new PropertyStates(DeliveryState.IN_EFFECT, 0, 0, sorted)
-                : new PropertyStates(sorted.getFirst().state(), sorted.getFirst().version(), sorted.size(), sorted);
+                ? new PropertyStates(DeliveryState.IN_EFFECT, 0, 0, 0, sorted)
+                : new PropertyStates(sorted.getFirst().state(), sorted.getFirst().version(), overridden,
+                        sorted.size(), sorted);
     }
 
     /** Returns the approximate size of the list in characters. */
@@ -62,7 +67,7 @@ public record PropertyStates(DeliveryState worst, long version, int total, List<
         for (Property property : listed) {
             left -= property.size();
             if (left < 0) {
-                return new PropertyStates(worst, version, total, kept);
+                return new PropertyStates(worst, version, overriddenVersion, total, kept);
             }
             kept.add(property);
         }

@@ -6,26 +6,31 @@ import dev.roster.server.config.delivery.ClientReport.ItemReport;
  * Counts clients without errors by their {@link DeliveryState}. {@code LOADED} is what remains, so that the clients of
  * an older member, which shares no states, count as that.
  *
- * @param untried how many of the first two have not tried their version, and so do not count as applied
+ * @param notApplied how many of the first two do not count as applied
+ * @param untriedByRestart how many of those need a restart for a property that their version changed
+ * @param untriedByOverride how many others override a property that their version changed
  */
-public record StateCounts(int needsRestart, int overridden, int unknown, int notUsed, int inEffect, int untried) {
+public record StateCounts(int needsRestart, int overridden, int unknown, int notUsed, int inEffect, int notApplied,
+        int untriedByRestart, int untriedByOverride) {
 
-    public static final StateCounts NONE = new StateCounts(0, 0, 0, 0, 0, 0);
+    public static final StateCounts NONE = new StateCounts(0, 0, 0, 0, 0, 0, 0, 0);
 
     static StateCounts of(ItemReport report) {
+        int restart = report.changeAwaitsRestart() ? 1 : 0;
+        int override = restart == 0 && report.overridesChange() ? 1 : 0;
         return switch (report.state()) {
             case REJECTED, LOADED -> NONE;
-            case NEEDS_RESTART -> new StateCounts(1, 0, 0, 0, 0, 1);
-            case OVERRIDDEN -> new StateCounts(0, 1, 0, 0, 0, report.isApplied() ? 0 : 1);
-            case UNKNOWN -> new StateCounts(0, 0, 1, 0, 0, 0);
-            case NOT_USED -> new StateCounts(0, 0, 0, 1, 0, 0);
-            case IN_EFFECT -> new StateCounts(0, 0, 0, 0, 1, 0);
+            case NEEDS_RESTART -> new StateCounts(1, 0, 0, 0, 0, 1, restart, override);
+            case OVERRIDDEN -> new StateCounts(0, 1, 0, 0, 0, override, 0, override);
+            case UNKNOWN -> new StateCounts(0, 0, 1, 0, 0, 0, 0, 0);
+            case NOT_USED -> new StateCounts(0, 0, 0, 1, 0, 0, 0, 0);
+            case IN_EFFECT -> new StateCounts(0, 0, 0, 0, 1, 0, 0, 0);
         };
     }
 
     /** Returns how many clients do not report on properties, given how many count as applied. */
     public int loaded(int applied) {
-        return applied + untried - notInEffect() - inEffect;
+        return applied + notApplied - notInEffect() - inEffect;
     }
 
     /** Returns how many clients report a property that is not known to be in effect. */
@@ -33,8 +38,15 @@ public record StateCounts(int needsRestart, int overridden, int unknown, int not
         return needsRestart + overridden + unknown + notUsed;
     }
 
+    /** Returns how many clients run without a change that their version made. */
+    public int untried() {
+        return untriedByRestart + untriedByOverride;
+    }
+
     StateCounts plus(StateCounts other) {
         return new StateCounts(needsRestart + other.needsRestart, overridden + other.overridden,
-                unknown + other.unknown, notUsed + other.notUsed, inEffect + other.inEffect, untried + other.untried);
+                unknown + other.unknown, notUsed + other.notUsed, inEffect + other.inEffect,
+                notApplied + other.notApplied, untriedByRestart + other.untriedByRestart,
+                untriedByOverride + other.untriedByOverride);
     }
 }

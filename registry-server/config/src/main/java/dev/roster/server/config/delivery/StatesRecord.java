@@ -35,12 +35,14 @@ final class StatesRecord {
         for (Count count : summary.versions()) {
             StateCounts states = count.states();
             writer.number(states.needsRestart()).number(states.overridden()).number(states.unknown())
-                    .number(states.notUsed()).number(states.inEffect()).number(states.untried());
+                    .number(states.notUsed()).number(states.inEffect()).number(states.notApplied())
+                    .number(states.untriedByRestart()).number(states.untriedByOverride());
         }
         for (Client client : summary.named()) {
             PropertyStates states = client.report().properties();
             writer.optionalText(client.service()).optionalText(client.instance()).choice(states.worst())
-                    .number(states.version()).number(states.total()).count(states.listed().size());
+                    .number(states.version()).number(states.overriddenVersion()).number(states.total())
+                    .count(states.listed().size());
             states.listed().forEach(one -> writer.text(one.name()).choice(one.state()).optionalText(one.detail())
                     .number(one.version()));
         }
@@ -72,7 +74,8 @@ final class StatesRecord {
         for (Count count : summary.versions()) {
             counts.add(count.with(new StateCounts((int) reader.number("needsRestart"),
                     (int) reader.number("overridden"), (int) reader.number("unknown"), (int) reader.number("notUsed"),
-                    (int) reader.number("inEffect"), (int) reader.number("untried"))));
+                    (int) reader.number("inEffect"), (int) reader.number("notApplied"),
+                    (int) reader.number("untriedByRestart"), (int) reader.number("untriedByOverride"))));
         }
         List<Client> clients = new ArrayList<>();
         for (Client client : summary.named()) {
@@ -88,6 +91,7 @@ final class StatesRecord {
     private static PropertyStates properties(ValueReader reader) {
         DeliveryState worst = reader.choice("worst", DeliveryState.class);
         long version = reader.number("version");
+        long overriddenVersion = reader.number("overriddenVersion");
         int total = (int) reader.number("total");
         int count = reader.count("properties");
         List<Property> listed = new ArrayList<>(count);
@@ -95,6 +99,6 @@ final class StatesRecord {
             listed.add(new Property(reader.text("name"), reader.choice("state", DeliveryState.class),
                     reader.optionalText("detail"), reader.number("changedBy")));
         }
-        return new PropertyStates(worst, version, total, listed);
+        return new PropertyStates(worst, version, overriddenVersion, total, listed);
     }
 }

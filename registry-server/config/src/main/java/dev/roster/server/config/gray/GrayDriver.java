@@ -46,6 +46,7 @@ public final class GrayDriver {
     private static final Logger log = LoggerFactory.getLogger(GrayDriver.class);
 
     private final GrayReleases releases;
+    private final HeldSteps held;
     private final DeliveryReports reports;
     private final InstantSource clock;
     private final AuditLog audit;
@@ -61,6 +62,7 @@ public final class GrayDriver {
     public GrayDriver(GrayReleases releases, DeliveryReports reports, InstantSource clock,
             AuditLog audit, MeterRegistry meters) {
         this.releases = releases;
+        this.held = releases.heldSteps();
         this.reports = reports;
         this.clock = clock;
         this.audit = audit;
@@ -94,6 +96,9 @@ public final class GrayDriver {
                 log.error("Gray release {} of {} cannot be looked after", release.version(), release.item(), e);
             }
         }
+        if (all.size() < MAX_OF_A_ROUND) {
+            held.retain(all);
+        }
     }
 
     /** To be called while this member is not the leader, so that {@link #SETTLE} counts from its next election. */
@@ -107,17 +112,22 @@ public final class GrayDriver {
         String fault = fault(release, count);
         if (fault != null) {
             act(release, Kind.ROLLED_BACK, fault);
-        } else if (settled && isDue(release, count, now)) {
+            return;
+        }
+        if (release.plan().automatic()) {
+            held.update(release, count, now);
+        }
+        if (settled && isDue(release, count, now)) {
             act(release, release.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
-                    GrayWarning.unreached(release, count).map(GrayWarning::message).orElse(null));
+                    GrayWarning.unreached(release, count, false).map(GrayWarning::message).orElse(null));
         }
     }
 
-    private static boolean isDue(GrayRelease release, Count count, Instant now) {
+    private boolean isDue(GrayRelease release, Count count, Instant now) {
         GrayPlan plan = release.plan();
-        Instant baked = release.stepSince().plus(plan.steps().get(release.step() - 1).bake());
+        Instant baked = held.bakingSince(release).plus(plan.steps().get(release.step() - 1).bake());
         return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(baked)
-                && plan.isMetBy(count);
+                && !held.lacksClients(release, count);
     }
 
     /** Returns the reason to roll a gray release back, null if there is none. */

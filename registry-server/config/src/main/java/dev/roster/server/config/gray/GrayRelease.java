@@ -140,11 +140,11 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         }
 
         /**
-         * Returns whether enough clients have applied the version for an automatic step. Silence meets a minimum of 0,
+         * Returns whether enough clients have tried the version for an automatic step. Silence meets a minimum of 0,
          * since foreign clients never report. Reports that all say "not tried" do not.
          */
         boolean isMetBy(Count count) {
-            return count.applied() >= Math.max(minClients, Math.min(count.states().untried(), 1));
+            return count.tried() >= Math.max(minClients, Math.min(count.states().untried(), 1));
         }
 
         private static void checkPercentage(String field, int percentage) {

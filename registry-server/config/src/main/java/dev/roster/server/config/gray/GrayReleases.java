@@ -186,6 +186,10 @@ public final class GrayReleases {
                 .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
     }
 
+    HeldSteps heldSteps() {
+        return new HeldSteps(store);
+    }
+
     /** Returns the current application counts for a gray release's version. */
     public Count count(GrayRelease release) {
         return reports.count(release.item(), release.version());

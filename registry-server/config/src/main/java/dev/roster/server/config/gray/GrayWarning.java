@@ -35,7 +35,7 @@ public record GrayWarning(String code, int step, String message, List<String> in
     }
 
     /** Warns if no client has fetched the version, or no further one since a step that was to add named instances. */
-    static Optional<GrayWarning> unreached(GrayRelease release, Count count) {
+    static Optional<GrayWarning> unreached(GrayRelease release, Count count, boolean blocking) {
         int step = release.step();
         int before = namesFurtherInstances(release)
                 ? release.timeline().stream().filter(event -> event.kind() == GrayEvent.Kind.ADVANCED)
@@ -46,20 +46,20 @@ public record GrayWarning(String code, int step, String message, List<String> in
         }
         return Optional.of(new GrayWarning("no-client-reached", step,
                 "Step " + step + " has reached no " + (count.fetched() == 0 ? "" : "further ") + "client that reports",
-                List.of(), release.plan().automatic() && count.applied() < release.plan().minClients()));
+                List.of(), blocking));
     }
 
     /** Warns of clients that have the version without having tried it. */
-    static Optional<GrayWarning> untried(GrayRelease release, Count count) {
+    static Optional<GrayWarning> untried(GrayRelease release, Count count, boolean blocking) {
         StateCounts states = count.states();
         if (states.untried() == 0) {
             return Optional.empty();
         }
         return Optional.of(new GrayWarning("not-tried", release.step(),
                 "Clients that have not tried the version: " + states.untried() + " of " + count.clients()
-                        + " (waiting for a restart: " + states.needsRestart() + ", changed property overridden: "
-                        + (states.untried() - states.needsRestart()) + ")",
-                List.of(), release.plan().automatic() && !release.plan().isMetBy(count)));
+                        + " (waiting for a restart: " + states.untriedByRestart() + ", changed property overridden: "
+                        + states.untriedByOverride() + ")",
+                List.of(), blocking));
     }
 
     /** A step that only widens a percentage or a label may rightly add no client. */

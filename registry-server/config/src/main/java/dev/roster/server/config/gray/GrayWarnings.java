@@ -4,6 +4,7 @@ import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,10 +12,12 @@ import java.util.Set;
 
 /** Finds the warnings of a gray release. They are computed for each request and never stored. Thread-safe. */
 public final class GrayWarnings {
+    private final HeldSteps held;
     private final ItemClients clients;
     private final RegisteredIds registry;
 
-    public GrayWarnings(ItemClients clients, RegisteredIds registry) {
+    public GrayWarnings(GrayReleases releases, ItemClients clients, RegisteredIds registry) {
+        this.held = releases.heldSteps();
         this.clients = clients;
         this.registry = registry;
     }
@@ -26,9 +29,15 @@ public final class GrayWarnings {
             return List.of();
         }
         List<GrayWarning> warnings = new ArrayList<>(missingInstances(caller, release));
-        GrayWarning.unreached(release, count).ifPresent(warnings::add);
-        GrayWarning.untried(release, count).ifPresent(warnings::add);
+        boolean blocking = release.plan().automatic() && held.lacksClients(release, count);
+        GrayWarning.unreached(release, count, blocking).ifPresent(warnings::add);
+        GrayWarning.untried(release, count, blocking).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Returns when the bake time of the current step began, which is later if it had to wait for a trial. */
+    public Instant bakingSince(GrayRelease release) {
+        return held.bakingSince(release);
     }
 
     private List<GrayWarning> missingInstances(Caller caller, GrayRelease release) {

@@ -85,7 +85,7 @@ class PropertyStatesTest {
 
         Adoption adoption = two.adoption(APPLICATION, ORDERS);
 
-        StateCounts states = new StateCounts(1, 2, 1, 1, 1, 2);
+        StateCounts states = new StateCounts(1, 2, 1, 1, 1, 2, 0, 1);
         assertThat(adoption).isEqualTo(one.adoption(APPLICATION, ORDERS));
         assertThat(adoption.of(2)).isEqualTo(new Count(2, 8, 5, 8, 1, 0, states));
         assertThat(states.loaded(adoption.applied())).isEqualTo(1);
@@ -147,7 +147,7 @@ class PropertyStatesTest {
 
         assertThat(kept.stream().mapToInt(PropertyStates::size).sum())
                 .isBetween(ReportBudget.MAX_PROPERTY_CHARACTERS - 1_000, ReportBudget.MAX_PROPERTY_CHARACTERS);
-        assertThat(kept).contains(new PropertyStates(NEEDS_RESTART, 2, 100, List.of()));
+        assertThat(kept).contains(new PropertyStates(NEEDS_RESTART, 2, 0, 100, List.of()));
         assertThat(two.count(ORDERS, 2).states().needsRestart()).isEqualTo(200);
         assertThat(local.store.view().find(StatesRecord.key(SUMMARY)).orElseThrow().value().size())
                 .isLessThan(DeliverySummary.MAX_SHARED_PROPERTY_CHARACTERS);
@@ -192,14 +192,14 @@ class PropertyStatesTest {
     @Test
     void writesStatesAsEver() {
         DeliverySummary summary = new DeliverySummary(1,
-                List.of(new Count(2, 1, 0, 1, 0, 0, new StateCounts(1, 2, 3, 4, 5, 6))),
+                List.of(new Count(2, 1, 0, 1, 0, 0, new StateCounts(1, 2, 3, 4, 5, 6, 7, 8))),
                 List.of(new Client(new ClientName("a"), null, new ItemReport(ORDERS.name(), 2, 2, List.of(),
                         PropertyStates.of(List.of(new Property("p", NEEDS_RESTART, "b", 2)))), Instant.EPOCH, "s",
                         "i")));
         String state = "0d4e454544535f52455354415254";
 
         assertThat(HexFormat.of().formatHex(StatesRecord.write(summary).toBytes()))
-                .isEqualTo("01020406080a0c" + "010173010169" + state + "040201" + "0170" + state + "01016204");
+                .isEqualTo("01020406080a0c0e10" + "010173010169" + state + "04000201" + "0170" + state + "01016204");
     }
 
     private double gauge(String state) {

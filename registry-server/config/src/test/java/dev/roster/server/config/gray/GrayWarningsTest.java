@@ -27,8 +27,11 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -51,7 +54,7 @@ class GrayWarningsTest {
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
     private final GrayDriver driver = new GrayDriver(grays, reports, local.clock, new AuditLog(), meters);
-    private final GrayWarnings warnings = new GrayWarnings(new ItemClients(local.store, reports),
+    private final GrayWarnings warnings = new GrayWarnings(grays, new ItemClients(local.store, reports),
             (_, _, _) -> Set.of("registered:80"));
 
     @BeforeEach
@@ -81,10 +84,70 @@ class GrayWarningsTest {
         assertThat(warnings()).extracting(GrayWarning::code, GrayWarning::blocking)
                 .containsExactly(tuple("not-tried", false));
         driver.round();
+        assertThat(release().status()).as("the bake time counts from the first trial").isEqualTo(Status.RUNNING);
+        bake();
 
         assertThat(release().status()).isEqualTo(Status.PROMOTED);
         assertThat(release().timeline().getLast().detail()).isNull();
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void staysHeldWhenTheCanaryIsGoneEvenUnderANewLeader() {
+        start(step("a:80"));
+        report(reports, "a", 2, DeliveryState.NEEDS_RESTART);
+        driver.round();
+        GrayDriver next = new GrayDriver(grays, reports, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        next.round();
+
+        local.clock.advance(DeliveryReports.LIFETIME.plusSeconds(1));
+        driver.round();
+        next.round();
+
+        assertThat(release().status()).isEqualTo(Status.RUNNING);
+        assertThat(warnings()).extracting(GrayWarning::code, GrayWarning::blocking)
+                .containsExactly(tuple("unknown-instances", false), tuple("no-client-reached", true));
+        assertThat(holds())
+                .extracting(hold -> hold.key().utf8(), hold -> HexFormat.of().formatHex(hold.value().toBytes()))
+                .containsExactly(tuple("config/held-steps/default/orders/2/1", "0100"));
+
+        report(reports, "a", 2, DeliveryState.IN_EFFECT);
+        next.round();
+        bake();
+        driver.round();
+
+        assertThat(release().status()).isEqualTo(Status.PROMOTED);
+        assertThat(holds()).isEmpty();
+    }
+
+    @Test
+    void isNotHeldByARestartThatAnEarlierVersionNeeds() {
+        start(step("a:80"));
+        report(reports, "a", 2, new Property("port", DeliveryState.NEEDS_RESTART, null, 1),
+                new Property("size", DeliveryState.IN_EFFECT, null, 2));
+        assertThat(warnings()).isEmpty();
+        assertThat(grays.count(release()).applied()).isZero();
+        assertThat(grays.count(release()).states().needsRestart()).isOne();
+
+        bake();
+
+        assertThat(release().status()).isEqualTo(Status.PROMOTED);
+    }
+
+    @Test
+    void seesAnOverrideBehindAnEarlierRestartOnAnotherMember() {
+        start(step("a:80"));
+        SimpleMeterRegistry others = new SimpleMeterRegistry();
+        DeliveryReports two = new DeliveryReports(local.store, "two", local.clock, others);
+        report(two, "a", 2, new Property("port", DeliveryState.NEEDS_RESTART, null, 1),
+                new Property("size", DeliveryState.OVERRIDDEN, null, 2));
+        new SharedReports(local.store, two, "two", new Random(7), () -> false, others).tick();
+
+        bake();
+
+        assertThat(release().status()).isEqualTo(Status.RUNNING);
+        assertThat(warnings()).extracting(GrayWarning::message).singleElement().asString()
+                .endsWith("(waiting for a restart: 0, changed property overridden: 1)");
     }
 
     @Test
@@ -158,9 +221,17 @@ class GrayWarningsTest {
     }
 
     private static void report(DeliveryReports member, String host, long version, DeliveryState state) {
+        report(member, host, version, new Property("size", state, null, version));
+    }
+
+    private List<KeyValue> holds() {
+        return local.store.view().read(KeyRange.prefix("config/held-steps/"), 10).keys();
+    }
+
+    private static void report(DeliveryReports member, String host, long version, Property... properties) {
         member.add(EDITOR, new ClientReport(NamespaceName.DEFAULT, new ClientName("orders:" + host), "orders", true,
                 List.of(new ItemReport(ORDERS.name(), version, version, List.of(),
-                        PropertyStates.of(List.of(new Property("size", state, null, version))))),
+                        PropertyStates.of(List.of(properties)))),
                 "orders", host + ":80"));
     }
 }

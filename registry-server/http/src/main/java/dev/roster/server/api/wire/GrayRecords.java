@@ -33,7 +33,7 @@ public final class GrayRecords {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
-                release.startedBy(), release.startedAt(), release.step(), release.stepSince(),
+                release.startedBy(), release.startedAt(), release.step(), warnings.bakingSince(release),
                 plan.steps().stream().map(GrayRecords::step).toList(), plan.automatic(), plan.minClients(),
                 plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(count),
                 release.timeline().stream().map(GrayRecords::event).toList(),
