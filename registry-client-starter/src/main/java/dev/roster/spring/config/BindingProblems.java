@@ -4,6 +4,7 @@ import dev.roster.spring.config.RosterConfigEvent.Problem;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
@@ -14,6 +15,7 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginProvider;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.ConverterNotFoundException;
+import org.springframework.core.env.Environment;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
@@ -22,8 +24,8 @@ final class BindingProblems {
 
     private BindingProblems() {}
 
-    /** Returns the properties at fault; none if the failure is not one of binding. */
-    static List<Problem> of(Throwable failure) {
+    /** Returns the properties at fault, without values; none if the failure is not one of binding. */
+    static List<Problem> of(Throwable failure, Environment environment) {
         RosterConfigRejectedException rejected = find(failure, RosterConfigRejectedException.class);
         if (rejected != null) {
             return rejected.problems();
@@ -32,10 +34,13 @@ final class BindingProblems {
         if (binding == null) {
             return List.of();
         }
+        ConfigurationPropertiesBindException ofBean = find(failure, ConfigurationPropertiesBindException.class);
+        ValueMask mask = new ValueMask(environment,
+                ofBean == null ? binding.getName() : PropertyNames.of(ofBean.getAnnotation().prefix()));
         BindValidationException validation = find(binding, BindValidationException.class);
         if (validation != null) {
             ConfigurationPropertyName prefix = validation.getValidationErrors().getName();
-            return validation.getValidationErrors().getAllErrors().stream().map(error -> problem(prefix, error))
+            return validation.getValidationErrors().getAllErrors().stream().map(error -> problem(prefix, error, mask))
                     .toList();
         }
         UnboundConfigurationPropertiesException unbound = find(binding, UnboundConfigurationPropertiesException.class);
@@ -46,25 +51,19 @@ final class BindingProblems {
         }
         ConfigurationProperty property = binding.getProperty();
         String name = property == null ? binding.getName().toString() : property.getName().toString();
-        return List.of(new Problem(name, property == null ? null : text(property.getOrigin()), reason(binding)));
+        return List.of(new Problem(name, property == null ? null : text(property.getOrigin()), reason(binding, mask)));
     }
 
-    private static Problem problem(ConfigurationPropertyName prefix, ObjectError error) {
+    private static Problem problem(ConfigurationPropertyName prefix, ObjectError error, ValueMask mask) {
         String name = error instanceof FieldError field
                 ? prefix + "." + DataObjectPropertyName.toDashedForm(field.getField())
                 : prefix.toString();
         return new Problem(name, text(Origin.from(error instanceof OriginProvider ? error : null)),
-                masked(Objects.requireNonNullElse(error.getDefaultMessage(), "not valid"),
+                mask.apply(Objects.requireNonNullElse(error.getDefaultMessage(), "not valid"),
                         error instanceof FieldError field ? field.getRejectedValue() : null));
     }
 
-    /** Returns a message without the value that it is about: that may be a secret. */
-    private static String masked(String message, @Nullable Object value) {
-        String text = value == null ? "" : value.toString();
-        return text.isEmpty() ? message : message.replace(text, "***");
-    }
-
-    private static String reason(BindException binding) {
+    private static String reason(BindException binding, ValueMask mask) {
         ConversionFailedException conversion = find(binding, ConversionFailedException.class);
         if (conversion != null) {
             return "expected " + conversion.getTargetType().getType().getSimpleName();
@@ -78,7 +77,7 @@ final class BindingProblems {
             root = root.getCause();
         }
         ConfigurationProperty property = binding.getProperty();
-        return masked(Objects.requireNonNullElse(root.getMessage(), root.toString()),
+        return mask.apply(Objects.requireNonNullElse(root.getMessage(), root.toString()),
                 property == null ? null : property.getValue());
     }
 

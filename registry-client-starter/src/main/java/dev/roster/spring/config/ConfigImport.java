@@ -19,6 +19,7 @@ final class ConfigImport {
     private @Nullable Version rejected;
     private @Nullable String reason;
     private List<Problem> problems = List.of();
+    private boolean external;
     private boolean retry;
 
     /** Identifies a version of an item that may not exist. */
@@ -70,8 +71,9 @@ final class ConfigImport {
         return !Version.of(loaded).equals(Version.of(applied));
     }
 
-    synchronized boolean isRejected() {
-        return seen.equals(rejected);
+    /** Returns whether the current version is rejected, and not for a cause known to be outside the application. */
+    synchronized boolean hasLastingRejection() {
+        return seen.equals(rejected) && !external;
     }
 
     synchronized long loadedVersion() {
@@ -85,8 +87,9 @@ final class ConfigImport {
         applied = loaded;
     }
 
-    synchronized void reject(String why, List<Problem> atFault) {
+    synchronized void reject(String why, List<Problem> atFault, boolean externalCause) {
         if (isPending()) {
+            external = externalCause;
             rejected = Version.of(loaded);
             reason = why;
             problems = List.copyOf(atFault);
@@ -103,7 +106,7 @@ final class ConfigImport {
     synchronized void fallBack(String why, List<Problem> atFault) {
         watched.lastGood().ifPresent(copy -> {
             applied = copy.item();
-            reject(why, atFault);
+            reject(why, atFault, false);
         });
     }
 

@@ -26,7 +26,7 @@ final class EarlyProperties {
             try {
                 binder.bind(name, type);
             } catch (BindException e) {
-                problems.addAll(BindingProblems.of(e));
+                problems.addAll(BindingProblems.of(e, environment));
             }
         });
         return problems;

@@ -11,11 +11,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.CustomEditorConfigurer;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.convert.ConversionException;
 import org.springframework.util.StringUtils;
 
 /**
@@ -23,6 +29,8 @@ import org.springframework.util.StringUtils;
  * sees a pool before properties are bound to it, and before another one wraps it.
  */
 final class HikariPools implements LiveProperties, BeanPostProcessor, PriorityOrdered {
+    private static final Logger LOG = LoggerFactory.getLogger(HikariPools.class);
+
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<PendingChanges> pending;
@@ -51,7 +59,12 @@ final class HikariPools implements LiveProperties, BeanPostProcessor, PriorityOr
         if (bean instanceof HikariDataSource pool && !pools.containsKey(name)) {
             HikariProperties properties = propertiesOf(name);
             if (properties != null) {
-                pools.put(name, new LivePool(name, pool, properties, context.getEnvironment(), later));
+                try {
+                    pools.put(name, new LivePool(name, pool, properties, context.getEnvironment(), later));
+                } catch (BindException e) {
+                    LOG.info("{} is not changed by a refresh: {} needs the application's converters", name,
+                            e.getName());
+                }
             }
         }
         return bean;
@@ -103,10 +116,29 @@ final class HikariPools implements LiveProperties, BeanPostProcessor, PriorityOr
         List<Effect> effects = new ArrayList<>();
         pools.forEach((name, pool) -> {
             if (!excluded.contains(name)) {
-                effects.addAll(pool.prepare(changed, pending.get()));
+                effects.addAll(prepare(pool, changed));
             }
         });
         return effects;
+    }
+
+    private List<Effect> prepare(LivePool pool, Set<String> changed) {
+        try {
+            return pool.prepare(changed, pending.get());
+        } catch (BindException e) {
+            // The trial binding, which has the converters, has accepted the value.
+            if (BindingProblems.find(e, ConversionException.class) != null && hasConverters()) {
+                return pool.unchanged(changed,
+                        "not applied, since " + e.getName() + " needs the application's converters");
+            }
+            throw e;
+        }
+    }
+
+    private boolean hasConverters() {
+        return beans.containsBean(ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME)
+                || beans.getBeanNamesForAnnotation(ConfigurationPropertiesBinding.class).length > 0
+                || beans.getBeanNamesForType(CustomEditorConfigurer.class, false, false).length > 0;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.LiveProperties.Effect;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,6 +34,13 @@ final class LivePool {
     private static final Outcome SET_ELSEWHERE = new Outcome(PropertyState.UNKNOWN,
             "not applied, since the pool did not get this setting from its properties");
 
+    private static final Duration HOUSEKEEPING = Duration
+            .ofMillis(Long.getLong("com.zaxxer.hikari.housekeeping.periodMs", 30_000));
+
+    /** With a margin for the commit of the version, and for a housekeeper that is late. */
+    private static final Outcome AWAITS_HOUSEKEEPER = new Outcome(PropertyState.UNKNOWN,
+            "Hikari picks it up within " + HOUSEKEEPING.toSeconds() + " seconds", HOUSEKEEPING.plusSeconds(2));
+
     private final String name;
     private final HikariDataSource pool;
     private final HikariProperties properties;
@@ -46,7 +54,12 @@ final class LivePool {
     private HikariConfig configured;
     private Credentials login;
 
-    private record Outcome(PropertyState state, @Nullable String reason) {}
+    private record Outcome(PropertyState state, @Nullable String reason, @Nullable Duration inEffectAfter) {
+
+        Outcome(PropertyState state, @Nullable String reason) {
+            this(state, reason, null);
+        }
+    }
 
     LivePool(String name, HikariDataSource pool, HikariProperties properties, Environment environment, Executor later) {
         this.name = name;
@@ -87,6 +100,12 @@ final class LivePool {
         return effects;
     }
 
+    /** Returns the effects of a version that the pool does not get. */
+    List<Effect> unchanged(Set<String> changed, String reason) {
+        return changed.stream().filter(property -> properties.concern(Set.of(property)))
+                .map(property -> new Effect(property, name, PropertyState.UNKNOWN, reason)).toList();
+    }
+
     private HikariConfig validated(HikariConfig wanted, Set<String> changed) {
         Optional<String> driver = properties.connection(Binder.get(environment), "driver-class-name");
         if (!driver.equals(driverAtCreation) && driver.isPresent() && !ClassUtils.isPresent(driver.get(), null)) {
@@ -100,7 +119,7 @@ final class LivePool {
         }
     }
 
-    private static Outcome outcome(HikariSetting setting, HikariConfig wanted, HikariConfig valid) {
+    private Outcome outcome(HikariSetting setting, HikariConfig wanted, HikariConfig valid) {
         if (setting.of(wanted) >= 0 && setting.of(wanted) != setting.of(valid)) {
             return new Outcome(PropertyState.NOT_USED,
                     "out of range for the pool's other settings, so Hikari uses another value");
@@ -108,8 +127,8 @@ final class LivePool {
         if (setting == HikariSetting.IDLE_TIMEOUT && valid.getMinimumIdle() == valid.getMaximumPoolSize()) {
             return new Outcome(PropertyState.NOT_USED, "has no effect unless minimum-idle is below maximum-pool-size");
         }
-        return setting.waitsForHousekeeper()
-                ? new Outcome(PropertyState.IN_EFFECT, "Hikari picks it up within 30 seconds")
+        return setting.waitsForHousekeeper() && pool.isRunning()
+                ? AWAITS_HOUSEKEEPER
                 : IN_EFFECT;
     }
 
@@ -160,8 +179,10 @@ final class LivePool {
                     .flatMap(key -> Stream.concat(properties.ofPool(changed, key).stream(),
                             properties.ofConnection(changed, key).stream()))
                     .findFirst().orElseGet(() -> properties.suspect(changed));
-            throw rejected(property, "the database denied the login (SQL state " + state
-                    + "). Change it in the database first, then publish again", failure);
+            throw new RosterConfigRejectedException(List.of(new Problem(property, null,
+                    "the database denied the login (SQL state " + state
+                            + "). Change it in the database first, then publish again")),
+                    failure, true);
         }
         LOG.warn("{} gets new credentials without a trial: {}", name, failure.getMessage());
         return new Outcome(PropertyState.UNKNOWN,
@@ -202,7 +223,8 @@ final class LivePool {
     }
 
     private void add(List<Effect> effects, List<String> names, Outcome outcome) {
-        names.forEach(property -> effects.add(new Effect(property, name, outcome.state(), outcome.reason())));
+        names.forEach(property -> effects
+                .add(new Effect(property, name, outcome.state(), outcome.reason(), outcome.inEffectAfter())));
     }
 
     /** Hikari 7 has such providers, and then ignores user name and password. */

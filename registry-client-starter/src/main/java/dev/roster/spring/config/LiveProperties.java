@@ -1,6 +1,7 @@
 package dev.roster.spring.config;
 
 import dev.roster.api.config.PropertyState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,20 @@ interface LiveProperties {
      * @param property one of the changed names
      * @param bean name of the bean
      * @param reason shown to users, so without the value; null if the state says all
+     * @param inEffectAfter the time after which the state becomes in effect by itself; null if it stays
      */
-    record Effect(String property, String bean, PropertyState state, @Nullable String reason) {}
+    record Effect(String property, String bean, PropertyState state, @Nullable String reason,
+            @Nullable Duration inEffectAfter) {
+
+        Effect(String property, String bean, PropertyState state, @Nullable String reason) {
+            this(property, bean, state, reason, null);
+        }
+
+        /** Returns the effect as it is when its time has passed. */
+        Effect settled() {
+            return inEffectAfter == null ? this : new Effect(property, bean, PropertyState.IN_EFFECT, null);
+        }
+    }
 
     /**
      * Applies what the environment has now. An exception rejects the version; the environment is then restored and this

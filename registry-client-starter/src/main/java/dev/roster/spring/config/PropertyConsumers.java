@@ -69,14 +69,21 @@ final class PropertyConsumers {
      */
     List<PropertyUse> of(Change change, boolean inAnnotation) {
         List<PropertyUse> uses = new ArrayList<>();
-        Stream.ofNullable(LibraryProperties.withoutBean(change.name(), factory)).forEach(uses::add);
+        PropertyUse known = LibraryProperties.withoutBean(change.name(), factory);
+        Stream.ofNullable(known).forEach(uses::add);
+        List<PlaceholderUse> annotations = placeholders.stream().filter(use -> finds(use, change)).toList();
+        // The application's own uses say nothing about what Spring did with one of its properties at the start.
+        boolean startExplained = known != null || change.effects().stream().map(Effect::bean)
+                .anyMatch(bean -> !bean.equals(PropertyHolders.HOLDER_BEAN)
+                        && annotations.stream().noneMatch(use -> use.bean().name().equals(bean)));
         for (DefinedBean bean : beans) {
             PropertyPath path = PropertyPath.of(bean, change.name());
             if (path != null && !change.hasEffectOn(bean.name()) && isBound(change, path)) {
                 uses.addAll(ofProperties(bean, path, change));
+                startExplained |= !copies.isOwn(bean.type().getName());
             }
         }
-        placeholders.stream().filter(use -> finds(use, change)).forEach(use -> uses.addAll(ofAnnotation(use, change)));
+        annotations.forEach(use -> uses.addAll(ofAnnotation(use, change)));
         uses.addAll(ofReaders(change.name(), inAnnotation));
         if (uses.isEmpty() && change.effects().isEmpty()) {
             if (reads.wasReadAtStart(change.name())) {
@@ -84,6 +91,13 @@ final class PropertyConsumers {
             } else if (wasBound(change.name())) {
                 uses.add(PropertyUse.unknown("a bean has bound it, but it is not known which"));
             }
+        } else if (!startExplained && reads.wasReadAtStart(change.name())) {
+            uses.add(new PropertyUse(PropertyState.UNKNOWN, PropertyUse.START,
+                    "Spring or a library may have kept what it read at the start"));
+        }
+        // Monitoring binds info.* with every poll.
+        if (known == null && reads.hasMissedReaders(change.name())) {
+            uses.add(PropertyUse.unknown("it is read too often to know all its readers"));
         }
         if (!reads.isComplete()) {
             uses.add(PropertyUse.unknown("it is not known what has read it from the environment"));

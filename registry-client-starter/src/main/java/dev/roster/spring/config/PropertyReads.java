@@ -23,14 +23,15 @@ import org.springframework.core.env.MapPropertySource;
  * An empty property source before all others, which notes what code asks the environment for which property. That
  * finds conditions and calls of {@code Environment.getProperty}, which no bean definition shows.
  *
- * <p>A start asks for thousands of Spring's own properties, so of those only the name is noted. Afterwards the stack is
- * inspected for the first few reads of each name, and a further read costs one map lookup.
+ * <p>A start asks for thousands of Spring's own properties, so of those only the name is noted. For all other reads the
+ * stack is inspected, a limited number of times per name between two refreshes. Beyond that, a read costs one map
+ * lookup, and the name's readers count as not known.
  */
 final class PropertyReads extends MapPropertySource {
     static final String NAME = "rosterPropertyReads";
 
     private static final int MAX_NAMES = 20_000;
-    private static final int MAX_INSPECTIONS = 8;
+    private static final int MAX_INSPECTIONS = 256;
     private static final List<String> FRAMEWORK = List.of("spring.", "server.", "management.", "logging.", "roster.",
             "resilience4j.");
 
@@ -74,6 +75,7 @@ final class PropertyReads extends MapPropertySource {
         final Set<Reader> readers = new CopyOnWriteArraySet<>();
         final AtomicInteger inspections = new AtomicInteger();
         volatile boolean unattributed;
+        volatile boolean missed;
     }
 
     PropertyReads() {
@@ -103,11 +105,14 @@ final class PropertyReads extends MapPropertySource {
         boolean atStart = Thread.currentThread().equals(starting);
         if (atStart && startsWithAny(name, FRAMEWORK)) {
             reads.unattributed = true;
-        } else if (atStart || reads.inspections.get() < MAX_INSPECTIONS) {
+        } else if (!reads.missed) {
+            if (reads.inspections.incrementAndGet() > MAX_INSPECTIONS) {
+                reads.missed = true;
+                return null;
+            }
             Reader reader = StackWalker.getInstance().walk(frames -> reader(frames, atStart));
             if (reader != null) {
                 reads.readers.add(reader);
-                reads.inspections.addAndGet(atStart ? 0 : 1);
             }
         }
         return null;
@@ -177,6 +182,17 @@ final class PropertyReads extends MapPropertySource {
     boolean wasReadAtStart(ConfigurationPropertyName property) {
         Reads reads = byName.get(key(property.toString()));
         return reads != null && reads.unattributed;
+    }
+
+    /** Returns whether a property was read more often than the stack is inspected. */
+    boolean hasMissedReaders(ConfigurationPropertyName property) {
+        Reads reads = byName.get(key(property.toString()));
+        return reads != null && reads.missed;
+    }
+
+    /** Renews the limit of inspections, which the reads of the refreshes themselves would use up over time. */
+    void beforeRefresh() {
+        byName.values().forEach(reads -> reads.inspections.set(0));
     }
 
     /** Returns whether every name has been noted since the start. */

@@ -4,6 +4,8 @@ import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.LiveProperties.Effect;
 import dev.roster.spring.config.PropertyLayers.Setting;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +44,8 @@ public final class PropertyStates {
     private final PropertyReads reads;
     private final SingletonSupplier<PropertyLayers> start;
     private final SingletonSupplier<PropertyConsumers> consumers;
-    private volatile @Nullable Map<ItemName, List<PropertyReport>> states;
+    private final InstantSource clock;
+    private volatile @Nullable States states;
 
     // Guarded by this.
     private final Map<ItemName, Map<ConfigurationPropertyName, Edit>> edits = new HashMap<>();
@@ -55,7 +58,18 @@ public final class PropertyStates {
     /** The last change of a property in an item. */
     private record Edit(String spelling, long version) {}
 
-    PropertyStates(ConfigurableApplicationContext context, ConfigurationPropertiesRebinder rebinder) {
+    /** The states before and from the time when the last delayed effect sets in. */
+    private record States(Map<ItemName, List<PropertyReport>> waiting, Instant until,
+            Map<ItemName, List<PropertyReport>> settled) {
+
+        Map<ItemName, List<PropertyReport>> at(Instant time) {
+            return time.isBefore(until) ? waiting : settled;
+        }
+    }
+
+    PropertyStates(ConfigurableApplicationContext context, ConfigurationPropertiesRebinder rebinder,
+            InstantSource clock) {
+        this.clock = clock;
         this.context = context;
         this.reads = PropertyReads.of(context.getEnvironment());
         List<PropertySource<?>> sources = sources();
@@ -75,8 +89,8 @@ public final class PropertyStates {
             item.problems().forEach(problem -> found.putIfAbsent(PropertyNames.of(problem.property()),
                     new PropertyReport(problem.property(), PropertyState.REJECTED, problem.reason(), rejected)));
         }
-        Map<ItemName, List<PropertyReport>> known = states;
-        for (PropertyReport report : (known == null ? statesOfStart() : known).getOrDefault(item.item(), List.of())) {
+        States known = Objects.requireNonNullElseGet(states, this::statesOfStart);
+        for (PropertyReport report : known.at(clock.instant()).getOrDefault(item.item(), List.of())) {
             ConfigurationPropertyName name = PropertyNames.of(report.name());
             // Its first read ever came after the refresh.
             boolean readSince = report.state() == PropertyState.NOT_USED && report.detail() == null
@@ -88,10 +102,11 @@ public final class PropertyStates {
         return found.values().stream().sorted(MOST_URGENT_FIRST).toList();
     }
 
-    private synchronized Map<ItemName, List<PropertyReport>> statesOfStart() {
-        Map<ItemName, List<PropertyReport>> known = states;
+    private synchronized States statesOfStart() {
+        States known = states;
         if (known == null) {
-            known = evaluate(start.obtain());
+            Map<ItemName, List<PropertyReport>> evaluated = evaluate(start.obtain(), true);
+            known = new States(evaluated, Instant.MIN, evaluated);
             states = known;
         }
         return known;
@@ -99,6 +114,7 @@ public final class PropertyStates {
 
     /** Notes which beans were created with the values of the start, before the first refresh. */
     synchronized void beforeRefresh() {
+        reads.beforeRefresh();
         if (everChanged.isEmpty()) {
             singletonsOfStart = Set.of(context.getBeanFactory().getSingletonNames());
         }
@@ -113,7 +129,12 @@ public final class PropertyStates {
      */
     synchronized void refreshed(Map<String, Long> versions, String namespace, Set<String> changed, List<Effect> live,
             boolean scoped) {
-        Map<ItemName, List<PropertyReport>> old = statesOfStart();
+        Instant time = clock.instant();
+        States last = statesOfStart();
+        Map<ItemName, List<PropertyReport>> old = last.at(time);
+        if (!time.isBefore(last.until())) {
+            effects.values().forEach(ofProperty -> ofProperty.replaceAll(Effect::settled));
+        }
         PropertyLayers before = Objects.requireNonNullElseGet(current, start::obtain);
         PropertyLayers now = new PropertyLayers(sources());
         current = now;
@@ -126,8 +147,11 @@ public final class PropertyStates {
         live.forEach(effect -> effects.computeIfAbsent(PropertyNames.of(effect.property()), name -> new ArrayList<>())
                 .add(effect));
         scopeRefreshed = changed.isEmpty() ? scopeRefreshed : scoped;
-        Map<ItemName, List<PropertyReport>> evaluated = evaluate(now);
-        states = evaluated;
+        Map<ItemName, List<PropertyReport>> evaluated = evaluate(now, false);
+        Instant until = live.stream().flatMap(effect -> Stream.ofNullable(effect.inEffectAfter())).map(time::plus)
+                .reduce(last.until(), (one, other) -> one.isAfter(other) ? one : other);
+        // Both now, since a later evaluation could meet the next refresh halfway.
+        states = new States(evaluated, until, time.isBefore(until) ? evaluate(now, true) : evaluated);
         evaluated.forEach((item, reports) -> log(item.shownIn(namespace), reports, old.getOrDefault(item, List.of())));
     }
 
@@ -147,7 +171,7 @@ public final class PropertyStates {
         });
     }
 
-    private Map<ItemName, List<PropertyReport>> evaluate(PropertyLayers now) {
+    private Map<ItemName, List<PropertyReport>> evaluate(PropertyLayers now, boolean settled) {
         Map<ItemName, List<PropertyReport>> all = new HashMap<>();
         Stream.concat(now.items().stream(), edits.keySet().stream()).distinct().forEach(item -> {
             Map<ConfigurationPropertyName, Edit> edited = edits.computeIfAbsent(item, key -> new HashMap<>());
@@ -161,12 +185,12 @@ public final class PropertyStates {
                     reports.add(new PropertyReport(setting.spelling(), PropertyState.OVERRIDDEN, "set by " + overrider,
                             edit == null ? 0 : edit.version()));
                 } else if (edit != null) {
-                    reports.add(report(name, edit, now));
+                    reports.add(report(name, edit, now, settled));
                 }
             });
             for (ConfigurationPropertyName name : List.copyOf(edited.keySet())) {
                 if (!settings.containsKey(name)) {
-                    PropertyReport report = report(name, Objects.requireNonNull(edited.get(name)), now);
+                    PropertyReport report = report(name, Objects.requireNonNull(edited.get(name)), now, settled);
                     if (report.state() == PropertyState.NOT_USED) {
                         edited.remove(name);
                     } else {
@@ -180,13 +204,13 @@ public final class PropertyStates {
     }
 
     // Inspecting the application's classes and calling their getters may throw anything, and must not fail a refresh.
-    private PropertyReport report(ConfigurationPropertyName property, Edit edit, PropertyLayers now) {
+    private PropertyReport report(ConfigurationPropertyName property, Edit edit, PropertyLayers now, boolean settled) {
         PropertyUse worst;
         try {
             Set<ConfigurationPropertyName> names = now.withReferrers(property);
             boolean inAnnotation = names.stream().anyMatch(consumers.obtain()::isInAnnotation);
             worst = names.stream()
-                    .flatMap(name -> uses(name, now, inAnnotation)
+                    .flatMap(name -> uses(name, now, inAnnotation, settled)
                             .map(use -> name.equals(property) || use.detail() == null
                                     ? use
                                     : new PropertyUse(use.state(), use.holder(),
@@ -200,11 +224,13 @@ public final class PropertyStates {
         return new PropertyReport(edit.spelling(), worst.state(), worst.detail(), edit.version());
     }
 
-    private Stream<PropertyUse> uses(ConfigurationPropertyName property, PropertyLayers now, boolean inAnnotation) {
+    private Stream<PropertyUse> uses(ConfigurationPropertyName property, PropertyLayers now, boolean inAnnotation,
+            boolean settled) {
         Map<ConfigurationPropertyName, String> value = now.valueOf(property);
         List<Effect> live = effects.entrySet().stream()
                 .filter(entry -> PropertyNames.isOrIndexes(entry.getKey(), property))
-                .flatMap(entry -> entry.getValue().stream()).toList();
+                .flatMap(entry -> entry.getValue().stream()).map(effect -> settled ? effect.settled() : effect)
+                .toList();
         Stream<PropertyUse> uses = consumers.obtain()
                 .of(new PropertyConsumers.Change(property, !value.isEmpty(), live, scopeRefreshed), inAnnotation)
                 .stream();

@@ -33,7 +33,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * The file lies beside the last good copy and holds no values.
  *
  * <p>A rejection must not keep a version from an application that it suits. So it counts only for the same versions of
- * all items, the same profiles and the same class path, and not if a property at fault is now overridden.
+ * all items, the same profiles and the same class path, and not if a property at fault is now overridden. It
+ * counts for one start, since the copy may be what no longer works; a start that succeeds writes the file again.
  */
 final class RejectionFile {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionFile.class);
@@ -48,8 +49,21 @@ final class RejectionFile {
         this.file = file;
     }
 
-    /** Returns the rejection of an earlier run, if it still holds. */
-    Optional<Rejection> read(RosterConfigSource source, ConfigurableEnvironment environment) {
+    /** Returns the rejection of an earlier run, if it still holds, and deletes the file. */
+    Optional<Rejection> take(RosterConfigSource source, ConfigurableEnvironment environment) {
+        Optional<Rejection> rejection = read(source, environment);
+        try {
+            if (rejection.isPresent()) {
+                Files.deleteIfExists(file);
+            }
+            return rejection;
+        } catch (IOException e) {
+            LOG.warn("{} cannot be deleted and is ignored", file, e);
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Rejection> read(RosterConfigSource source, ConfigurableEnvironment environment) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -79,7 +93,8 @@ final class RejectionFile {
 
     /** Writes the versions that are rejected now, or deletes the file if there are none. */
     synchronized void update(RosterConfigSource source, ConfigurableEnvironment environment) {
-        List<Report> rejected = source.imports().stream().filter(ConfigImport::isRejected).map(ConfigImport::report)
+        List<Report> rejected = source.imports().stream().filter(ConfigImport::hasLastingRejection)
+                .map(ConfigImport::report)
                 .toList();
         try {
             if (rejected.isEmpty()) {

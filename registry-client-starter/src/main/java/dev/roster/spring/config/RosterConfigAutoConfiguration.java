@@ -2,6 +2,7 @@ package dev.roster.spring.config;
 
 import dev.roster.spring.client.ApplicationThreads;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,13 +47,13 @@ public final class RosterConfigAutoConfiguration {
         return new SelectiveRebinder(beans, context);
     }
 
-    /** Only with Roster's refresher, which keeps them up to date. */
+    /** Only with Roster's refresher, which keeps them up to date. The application's own clock may stand still. */
     @Bean
     @ConditionalOnBootstrapDisabled
     @ConditionalOnMissingBean(ContextRefresher.class)
     PropertyStates rosterPropertyStates(ConfigurableApplicationContext context,
-            ConfigurationPropertiesRebinder rebinder) {
-        return new PropertyStates(context, rebinder);
+            ConfigurationPropertiesRebinder rebinder, @Qualifier("rosterClock") ObjectProvider<InstantSource> clock) {
+        return new PropertyStates(context, rebinder, clock.getIfAvailable(InstantSource::system));
     }
 
     @Bean

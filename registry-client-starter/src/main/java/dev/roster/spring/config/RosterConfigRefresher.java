@@ -66,6 +66,8 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
         }
         try {
             Set<String> keys = refresher.refresh();
+            // An application's own refresher need not publish an event.
+            context.getBeanProvider(RefreshAcceptance.class).ifUnique(RefreshAcceptance::refreshed);
             LOG.info("Refreshed with configuration {}: {}", outdated, keys.isEmpty() ? "nothing changed" : keys);
         } catch (RuntimeException | Error e) {
             if (!context.isActive()) {

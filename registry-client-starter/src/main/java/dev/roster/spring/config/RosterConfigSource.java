@@ -188,10 +188,11 @@ public final class RosterConfigSource {
      * Notes that the application cannot run with what was loaded since the last time, and goes on as before.
      *
      * @param problems the properties at fault, as far as they are known
+     * @param external whether the cause is outside the application, so that the next start should try again
      */
-    void reject(String reason, List<Problem> problems) {
+    void reject(String reason, List<Problem> problems, boolean external) {
         String why = Objects.requireNonNullElse(unreadable, reason);
-        entries.values().forEach(entry -> entry.reject(why, problems));
+        entries.values().forEach(entry -> entry.reject(why, problems, external));
         decided();
     }
 

@@ -84,10 +84,12 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
         } catch (RuntimeException | Error thrown) {
             // An error too, such as that of a missing class, must not leave half of a refresh behind.
             RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
+            // While the environment still has the values that must be masked.
+            List<Problem> problems = BindingProblems.of(e, environment);
             before.restore(sources);
             Map<String, Long> versions = source.pending();
-            List<Problem> problems = BindingProblems.of(e);
-            source.reject(reason(problems, thrown), problems);
+            source.reject(reason(problems, thrown), problems,
+                    e instanceof RosterConfigRejectedException rejected && rejected.isExternal());
             trial.undo(changed);
             if (beansTouched) {
                 takeBack(changed, scoped, e);

@@ -2,20 +2,26 @@ package dev.roster.spring.config;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.roster.spring.client.ApplicationThreads;
+import java.util.HashSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.support.RegisteredBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.env.Environment;
 
 /**
@@ -38,7 +44,16 @@ public final class RosterLivePropertiesAutoConfiguration {
 
     @Bean(PropertyHolders.HOLDER_BEAN)
     @Scope(BeanDefinition.SCOPE_PROTOTYPE)
-    <T> RefreshableProperties<T> rosterRefreshableProperties(PropertyHolders holders, DependencyDescriptor target) {
+    <T> RefreshableProperties<T> rosterRefreshableProperties(PropertyHolders holders,
+            ConfigurableListableBeanFactory beans) throws NoSuchMethodException {
+        DependencyDescriptor target = injectionPoint(beans);
+        if (target == null || !RefreshableProperties.class.equals(target.getResolvableType().resolve())) {
+            // Code that goes through all beans gets this one too.
+            return new RefreshableProperties<>(() -> {
+                throw new IllegalStateException("This RefreshableProperties was looked up and has no type. "
+                        + "Inject it, with a @ConfigurationProperties type as its type argument");
+            });
+        }
         @SuppressWarnings("unchecked")
         Class<T> type = (Class<T>) target.getResolvableType().as(RefreshableProperties.class).resolveGeneric();
         if (type == null) {
@@ -46,6 +61,27 @@ public final class RosterLivePropertiesAutoConfiguration {
                     + ": expected a @ConfigurationProperties type as its type argument");
         }
         return holders.holderOf(type);
+    }
+
+    /** As a parameter of the bean's method it could not be optional. Any parameter of its type serves to ask for it. */
+    private static @Nullable DependencyDescriptor injectionPoint(ConfigurableListableBeanFactory beans)
+            throws NoSuchMethodException {
+        MethodParameter parameter = new MethodParameter(
+                DependencyDescriptor.class.getConstructor(DependencyDescriptor.class), 0);
+        try {
+            return (DependencyDescriptor) RegisteredBean.of(beans, PropertyHolders.HOLDER_BEAN)
+                    .resolveAutowiredArgument(
+                            new DependencyDescriptor(parameter, true), beans.getTypeConverter(), new HashSet<>());
+        } catch (IllegalStateException none) {
+            return null;
+        }
+    }
+
+    @Bean
+    @ConditionalOnBean(value = RosterConfigSource.class, search = SearchStrategy.CURRENT)
+    @ConditionalOnMissingBean(value = RosterContextRefresher.class, search = SearchStrategy.CURRENT)
+    RefreshAcceptance rosterRefreshAcceptance(RosterConfigSource source, ConfigurableApplicationContext context) {
+        return new RefreshAcceptance(source, context);
     }
 
     @Bean

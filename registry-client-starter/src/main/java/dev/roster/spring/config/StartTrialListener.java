@@ -44,7 +44,7 @@ final class StartTrialListener implements ApplicationListener<ApplicationEnviron
         ConfigurableEnvironment environment = event.getEnvironment();
         DeferredLog log = new DeferredLog();
         StartTrial trial = new StartTrial(source, environment, log);
-        List<ConfigImport> recalled = file.read(source, environment).map(trial::recall).orElse(List.of());
+        List<ConfigImport> recalled = file.take(source, environment).map(trial::recall).orElse(List.of());
         trial.run(() -> EarlyProperties.problems(environment));
         // The cause of a rejection may have been outside the application, such as a database that was down.
         source.onStarted(() -> recalled.forEach(ConfigImport::retry));

@@ -1,6 +1,5 @@
 package dev.roster.spring.config;
 
-import dev.roster.spring.config.RosterConfigEvent.Problem;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +18,6 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindException;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.ConstructorBound;
@@ -29,7 +26,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -136,7 +132,7 @@ final class TrialBinding {
         try {
             Binder.get(context.getEnvironment()).bind(name, target);
         } catch (BindException e) {
-            throw new RosterConfigRejectedException(BindingProblems.of(e), e);
+            throw new RosterConfigRejectedException(BindingProblems.of(e, context.getEnvironment()), e);
         }
     }
 
@@ -166,19 +162,18 @@ final class TrialBinding {
             if (!bean.constructorBound() && !failsWhateverWasSetBefore(bean, e)) {
                 return null;
             }
-            List<Problem> problems = BindingProblems.of(e).stream().map(problem -> withoutValues(bean, problem))
-                    .toList();
-            throw new RosterConfigRejectedException(problems, e);
+            throw new RosterConfigRejectedException(BindingProblems.of(e, context.getEnvironment()), e);
         }
     }
 
     /** A {@code @Bean} method or injection may set what a constraint or a setter needs; the trial object lacks it. */
-    private static boolean failsWhateverWasSetBefore(DefinedBean bean, RuntimeException failure) {
+    private boolean failsWhateverWasSetBefore(DefinedBean bean, RuntimeException failure) {
         if (bean.factoryMethod() == null && !isInjected(bean.type())) {
             return true;
         }
         if (BindingProblems.find(failure, BindValidationException.class) != null) {
-            return BindingProblems.of(failure).stream().anyMatch(problem -> problem.origin() != null);
+            return BindingProblems.of(failure, context.getEnvironment()).stream()
+                    .anyMatch(problem -> problem.origin() != null);
         }
         return BindingProblems.find(failure, ConversionException.class) != null
                 || BindingProblems.find(failure, UnboundConfigurationPropertiesException.class) != null
@@ -192,23 +187,5 @@ final class TrialBinding {
         return Aware.class.isAssignableFrom(type)
                 || members.stream().map(MergedAnnotations::from).anyMatch(found -> INJECTING.stream()
                         .anyMatch(found::isPresent));
-    }
-
-    /** The message of a constructor's exception may quote any of its arguments, and one may be a secret. */
-    private Problem withoutValues(DefinedBean bean, Problem problem) {
-        BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
-        if (bound == null || problem.origin() != null) {
-            return problem;
-        }
-        String reason = problem.reason();
-        for (ConfigurationProperty property : bound.getAll().values()) {
-            String value = bean.covers(property.getName())
-                    ? context.getEnvironment().resolvePlaceholders(property.getValue().toString())
-                    : "";
-            if (!value.isBlank()) {
-                reason = reason.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})", "***");
-            }
-        }
-        return new Problem(problem.property(), null, reason);
     }
 }

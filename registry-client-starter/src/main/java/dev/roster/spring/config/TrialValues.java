@@ -69,6 +69,11 @@ final class TrialValues {
         if (target == null || Closeable.class.isAssignableFrom(target.getType())) {
             return;
         }
+        // Spring installs the application's own conversion service just before it freezes the bean definitions.
+        if (!context.getBeanFactory().isConfigurationFrozen()
+                && context.containsBean(ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME)) {
+            return;
+        }
         if (target.getType() == Optional.class) {
             ResolvableType content = target.getResolvableType().getGeneric();
             target = new TypeDescriptor(content, content.toClass(), target.getAnnotations());

@@ -12,19 +12,27 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.convert.converter.Converter;
 
 /** With H2 in memory. Boot's own data source and PostgreSQL are in the system test PasswordRotationIT. */
 class HikariPoolsTest {
@@ -118,13 +126,74 @@ class HikariPoolsTest {
                 db.max-lifetime=60000
                 db.idle-timeout=20000
                 db.leak-detection-threshold=5
-                """)).containsExactlyInAnyOrder("db.connectionTimeout pool IN_EFFECT", "db.max-lifetime pool IN_EFFECT",
+                """)).containsExactlyInAnyOrder("db.connectionTimeout pool UNKNOWN", "db.max-lifetime pool IN_EFFECT",
                 "db.idle-timeout pool NOT_USED", "db.leak-detection-threshold pool NOT_USED");
 
         assertThat(pool.getConnectionTimeout()).isEqualTo(4000);
         assertThat(pool.getMaxLifetime()).isEqualTo(60000);
         assertThat(pool.getLeakDetectionThreshold()).isZero();
         await().atMost(LiveApplication.SOON).until(() -> !query("select session_id()").equals(session));
+    }
+
+    @Test
+    void reportsATimeoutAsUnknownUntilTheHousekeeperHasRun() throws SQLException {
+        start("");
+        application.accept(base + "db.validation-timeout=3000");
+        assertThat(states()).as("a pool that has not started").containsExactly("db.validation-timeout IN_EFFECT null");
+        query("select 1");
+        String waiting = "db.connection-timeout UNKNOWN bean 'pool': Hikari picks it up within 30 seconds";
+        String timeouts = base + "db.validation-timeout=3000\ndb.connection-timeout=4000\n";
+
+        application.accept(timeouts);
+        application.bean(Application.class).seconds.set(29);
+        application.accept(timeouts + "db.maximum-pool-size=3");
+        assertThat(states()).contains(waiting, "db.maximum-pool-size IN_EFFECT null");
+
+        application.bean(Application.class).seconds.set(35);
+        assertThat(states()).contains("db.connection-timeout IN_EFFECT null");
+        application.accept(timeouts + "db.leak-detection-threshold=9000");
+        assertThat(states()).contains("db.connection-timeout IN_EFFECT null",
+                waiting.replace("connection-timeout", "leak-detection-threshold"));
+    }
+
+    private List<String> states() {
+        return application.bean(RosterConfigSource.class).reports().stream()
+                .flatMap(item -> application.bean(PropertyStates.class).of(item).stream())
+                .map(one -> one.name() + " " + one.state() + " " + one.detail()).toList();
+    }
+
+    @Test
+    void leavesAPoolThatStartsWithTheApplicationsConverters() {
+        start("db.maximum-pool-size=dozen", "--converter=true");
+
+        assertThat(application.accept(base + "db.maximum-pool-size=3")).isEmpty();
+
+        assertThat(pool.getMaximumPoolSize()).isEqualTo(12);
+        assertThat(states()).singleElement().asString().startsWith("db.maximum-pool-size NEEDS_RESTART");
+    }
+
+    @Test
+    void acceptsAVersionThatNeedsTheApplicationsConverters() {
+        start("", "--converter=true");
+
+        assertThat(application.accept(base + "db.maximum-pool-size=dozen"))
+                .containsExactly("db.maximum-pool-size pool UNKNOWN");
+
+        assertThat(pool.getMaximumPoolSize()).isEqualTo(2);
+        assertThat(application.reject(base + "db.maximum-pool-size=many"))
+                .containsExactly("db.maximum-pool-size: expected int");
+    }
+
+    @Test
+    void restartsWithAPasswordThatWasPublishedTooEarly() throws SQLException {
+        start("");
+        query("select 1");
+        application.reject(base + "db.password=third");
+
+        assertThat(applications.lastGood().resolve("default-orders.json.rejected")).doesNotExist();
+        execute("alter user ann set password 'third'");
+        assertThat(applications.run(WebApplicationType.NONE, Application.class, "--spring.config.import=roster:")
+                .getBean("pool", HikariDataSource.class).getPassword()).isEqualTo("third");
     }
 
     @Test
@@ -215,10 +284,31 @@ class HikariPoolsTest {
         assertThat(pool.getMaximumPoolSize()).isEqualTo(2);
     }
 
+    static class Dozens implements Converter<String, Integer> {
+        @Override
+        public Integer convert(String text) {
+            return text.equals("dozen") ? 12 : Integer.parseInt(text);
+        }
+    }
+
     @Configuration(proxyBeanMethods = false)
     @Import(LiveApplication.Refresh.class)
     @EnableConfigurationProperties
     static class Application {
+        final AtomicLong seconds = new AtomicLong();
+
+        @Bean
+        InstantSource rosterClock() {
+            return () -> Instant.ofEpochSecond(seconds.get());
+        }
+
+        @Bean
+        @ConfigurationPropertiesBinding
+        @ConditionalOnProperty("converter")
+        static Dozens dozens() {
+            return new Dozens();
+        }
+
         @Bean
         @ConfigurationProperties("db")
         HikariDataSource pool() {

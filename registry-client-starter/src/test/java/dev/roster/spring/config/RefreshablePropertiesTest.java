@@ -1,12 +1,15 @@
 package dev.roster.spring.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.spring.testing.Applications;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -82,6 +85,61 @@ class RefreshablePropertiesTest {
         withoutRoster().withUserConfiguration(Properties.class, Payments.class)
                 .withPropertyValues("roster.client.enabled=false", "limits.max-amount=7")
                 .run(context -> assertThat(context.getBean(Payments.class).limits.get()).isEqualTo(new Limits(7)));
+    }
+
+    @Test
+    void failsOnlyWhenAHolderWithoutAnInjectionPointIsRead() {
+        withoutRoster().withBean(Everything.class).run(context -> {
+            assertThat(context.getBeansOfType(Object.class)).containsKey(PropertyHolders.HOLDER_BEAN);
+            assertThat(context.getBean(Everything.class).beans()).containsKey(PropertyHolders.HOLDER_BEAN);
+            assertThatThrownBy(context.getBean(RefreshableProperties.class)::get)
+                    .hasMessageContaining("Inject it");
+        });
+    }
+
+    record Everything(Map<String, Object> beans) {}
+
+    @Test
+    void masksSecretsThatPlaceholdersBringIntoAMessage() {
+        LiveApplication application = new LiveApplication(applications, Keys.class, "vault=hunter2\npart=x${vault}");
+
+        for (String line : List.of("key.text=${vault}", "key.text=bad-${part}", "key.owner=${vault}\nkey.text=other",
+                "key.late=${fresh}\nfresh=hunter2")) {
+            assertThat(application.reject("vault=hunter2\npart=x ${vault}\n" + line)).as(line).singleElement()
+                    .asString().contains("***").doesNotContain("hunter2");
+            assertThat(applications.lastGood().resolve("default-orders.json.rejected")).content()
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    @Import(LiveApplication.Refresh.class)
+    @EnableConfigurationProperties(Key.class)
+    static class Keys {}
+
+    @ConfigurationProperties("key")
+    static class Key implements InitializingBean {
+        private String owner = "";
+        private boolean initialized;
+
+        @Override
+        public void afterPropertiesSet() {
+            initialized = true;
+        }
+
+        public void setOwner(String owner) {
+            this.owner = owner;
+        }
+
+        public void setText(String text) {
+            throw new IllegalArgumentException(text.substring(text.indexOf(' ') + 1) + " is no key of " + owner);
+        }
+
+        /** Passes the trial, and fails the rebind. */
+        public void setLate(String text) {
+            if (initialized) {
+                throw new IllegalArgumentException(text + " comes too late");
+            }
+        }
     }
 
     @Test

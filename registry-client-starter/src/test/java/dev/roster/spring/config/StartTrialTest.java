@@ -9,6 +9,8 @@ import dev.roster.spring.config.RosterConfigSource.Report;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,16 +22,24 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.refresh.ConfigDataContextRefresher;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.support.DefaultConversionService;
 
 /** A version that an application rejects does not become its last good copy, and does not crash its next start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -138,6 +148,46 @@ class StartTrialTest {
     }
 
     @Test
+    void triesTheCurrentVersionAfterAStartOnTheCopyHasFailed() {
+        rejectAndStop("limits.max-amount: 6\nbank: second");
+        SECOND_BANK_IS_UP.set(true);
+        assertThatThrownBy(() -> run("--closed=first")).hasRootCauseMessage("closed");
+
+        assertThat(run("--closed=first").getBean(Limits.class).maxAmount()).isEqualTo(6);
+    }
+
+    @Test
+    void startsWithAValueThatOnlyTheApplicationsConversionServiceConverts() {
+        applications.run(WebApplicationType.NONE, Converting.class).close();
+        roster.publish("orders", "size: dozen");
+
+        assertThat(applications.run(WebApplicationType.NONE, Converting.class).getBean("size")).isEqualTo(12);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsWhatAnotherRefresherHasAppliedUnlessItWouldFailAStart(boolean automatic, CapturedOutput output) {
+        try (ConfigurableApplicationContext context = applications.run(WebApplicationType.NONE,
+                automatic ? OwnRefresher.class : Bare.class, "--roster.config.refresh.enabled=" + automatic)) {
+            RosterConfigSource source = context.getBean(RosterConfigSource.class);
+            for (String amount : List.of("6", "many")) {
+                roster.publish("orders", "limits.max-amount: " + amount);
+                if (!automatic) {
+                    await().atMost(SOON).until(() -> !source.outdated().isEmpty());
+                    context.getBean(ContextRefresher.class).refresh();
+                }
+                await().atMost(SOON).until(() -> amount.equals("6")
+                        ? report(context, "orders").applied() == 2
+                        : output.getAll().contains("does not become the last good copy"));
+            }
+        }
+        roster.leave();
+
+        assertThat(applications.run(WebApplicationType.NONE, Bare.class).getBean(Limits.class).maxAmount())
+                .isEqualTo(6);
+    }
+
+    @Test
     void takesARejectedVersionWhenThePropertyAtFaultIsOverridden() {
         rejectAndStop("limits.max-amount: many\nextra: true");
 
@@ -170,6 +220,41 @@ class StartTrialTest {
 
     static class Bank {}
 
+    @Import(LiveApplication.Refresh.class)
+    @EnableConfigurationProperties(Limits.class)
+    static class Bare {}
+
+    @Import(Bare.class)
+    static class OwnRefresher {
+        @Bean
+        ConfigDataContextRefresher refresher(ConfigurableApplicationContext context,
+                org.springframework.cloud.context.scope.refresh.RefreshScope scope, RefreshProperties properties) {
+            return new ConfigDataContextRefresher(context, scope, properties) {
+                @Override
+                public synchronized Set<String> refresh() {
+                    return refreshEnvironment();
+                }
+            };
+        }
+    }
+
+    @Import(LiveApplication.Refresh.class)
+    @ImportAutoConfiguration(PropertyPlaceholderAutoConfiguration.class)
+    static class Converting {
+        @Bean
+        ConversionService conversionService() {
+            DefaultConversionService service = new DefaultConversionService();
+            service.addConverter(String.class, Integer.class,
+                    text -> text.equals("dozen") ? 12 : Integer.parseInt(text));
+            return service;
+        }
+
+        @Bean
+        Integer size(@Value("${size:1}") Integer size) {
+            return size;
+        }
+    }
+
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableConfigurationProperties(Limits.class)
@@ -177,7 +262,10 @@ class StartTrialTest {
 
         @Bean
         @RefreshScope
-        Bank bank(@Value("${bank:first}") String name) {
+        Bank bank(@Value("${bank:first}") String name, @Value("${closed:}") String closed) {
+            if (name.equals(closed)) {
+                throw new IllegalStateException("closed");
+            }
             if (name.equals("second") && !SECOND_BANK_IS_UP.get()) {
                 throw new IllegalStateException("no route");
             }

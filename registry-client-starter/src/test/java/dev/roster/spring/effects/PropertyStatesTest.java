@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.PropertyReport;
 import dev.roster.spring.config.PropertyStates;
+import dev.roster.spring.config.ReadsOfTheStarter;
 import dev.roster.spring.config.RosterConfigSource;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
@@ -13,10 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The state that is reported for each way of using a property. */
@@ -82,6 +86,8 @@ class PropertyStatesTest {
                 shop.in-lambda: 1 | UNKNOWN: bean 'supplier' may have read it only once, in Shop.supplier
                 shop.in-child: 1 | UNKNOWN: bean 'shop' may have read it only once, in OfChildContext.weight
                 by-hand.key: a | UNKNOWN: Shop has bound its prefix by itself
+                spring.aop.auto: true | UNKNOWN: Spring or a library may have kept what it read at the start
+                spring.application.group: a | UNKNOWN: Spring or a library may have kept what it read at the start
                 shop.lvie: 1 | NOT_USED
                 limits.typo: 1 | NOT_USED
                 server.prot: 1 | NOT_USED
@@ -103,6 +109,25 @@ class PropertyStatesTest {
 
         assertThat(context.getBean(Shop.Checkout.class).lookUp("computed")).isEqualTo("a");
         assertThat(states(context, "orders")).containsEntry("computed", "IN_EFFECT");
+    }
+
+    @Test
+    void stopsInspectingTheReadsOfANameButNotBecauseOfRefreshes() {
+        roster.publish("orders", "unchanged: 1");
+        ConfigurableApplicationContext context = run("--reads=1000");
+        Binder binder = Binder.get(context.getEnvironment());
+        ContextRefresher refresher = context.getBean(ContextRefresher.class);
+        // The starter's own reads have no reader, but cost a walk.
+        IntStream.range(0, 1000).forEach(i -> ReadsOfTheStarter.read(binder, "banner.text"));
+        for (int round = 0; round < 10; round++) {
+            IntStream.range(0, 30).forEach(i -> ReadsOfTheStarter.read(binder, "shop.live"));
+            refresher.refresh();
+        }
+
+        String unknown = "UNKNOWN: it is read too often to know all its readers";
+        assertThat(publish(context, "orders", "unchanged: 1\nbanner.text: a\nshop.live: 1\nin-runner: a"))
+                .containsEntry("banner.text", unknown).containsEntry("shop.live", "IN_EFFECT")
+                .containsEntry("in-runner", unknown);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.roster.spring.effects;
 
+import dev.roster.spring.config.ReadsOfTheStarter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -182,7 +183,8 @@ class Shop {
 
         String describe() {
             return settings.getLive() + " " + copied + settings.hosts + settings.getRates() + settings.flag
-                    + settings.getRetry().pause + environment.getProperty("each-time");
+                    + settings.getRetry().pause + environment.getProperty("each-time")
+                    + environment.getProperty("spring.application.group");
         }
 
         @Nullable
@@ -218,6 +220,9 @@ class Shop {
         @Value("${banner.color:}")
         String color = "";
 
+        @Value("${spring.aop.auto:true}")
+        boolean aspects;
+
         String color() {
             return color;
         }
@@ -250,6 +255,15 @@ class Shop {
     @Lazy
     StringBuilder report(@Value("${report.title:}") String title) {
         return new StringBuilder(title);
+    }
+
+    @Bean
+    ApplicationRunner batch(Environment environment, @Value("${reads:0}") int reads) {
+        return arguments -> {
+            for (int i = 0; i < reads; i++) {
+                ReadsOfTheStarter.read(Binder.get(environment), "in-".concat("runner"));
+            }
+        };
     }
 
     @Bean

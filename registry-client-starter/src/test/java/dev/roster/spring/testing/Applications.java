@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.SpringApplication;
@@ -24,6 +26,7 @@ public final class Applications implements AfterEachCallback {
     private final Path lastGood = temporaryDirectory();
     private final Map<String, Object> defaults = new HashMap<>();
     private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+    private final List<ExecutorService> refreshThreads = new ArrayList<>();
 
     /** Makes applications that are called {@code orders}, have any free port, and do not linger when they are closed. */
     public Applications() {
@@ -66,12 +69,22 @@ public final class Applications implements AfterEachCallback {
     /** Closes an application with the test that the test has started in its own way. */
     public ConfigurableApplicationContext closeLater(ConfigurableApplicationContext context) {
         contexts.add(context);
+        if (context.isActive()
+                && context.getBeanFactory().getSingleton("rosterRefreshExecutor") instanceof ExecutorService thread) {
+            refreshThreads.add(thread);
+        }
         return context;
     }
 
     @Override
-    public void afterEach(ExtensionContext test) throws IOException {
+    public void afterEach(ExtensionContext test) throws IOException, InterruptedException {
         contexts.forEach(ConfigurableApplicationContext::close);
+        // A refresh whose result a test has seen may still be writing into the directory.
+        for (ExecutorService thread : refreshThreads) {
+            if (!thread.awaitTermination(60, TimeUnit.SECONDS)) {
+                throw new IllegalStateException("A refresh has not ended");
+            }
+        }
         roster.close();
         FileSystemUtils.deleteRecursively(lastGood);
     }

@@ -157,10 +157,16 @@ class PropertyStatesIT {
         publish(name, table.content(Row::first));
         Map<Row, String> before = observe(application.start(arguments), table);
 
-        Map<String, JsonNode> states = states(application, name, "applied", publish(name, table.content(Row::second)));
+        long version = publish(name, table.content(Row::second));
+        Map<String, JsonNode> states = new HashMap<>(states(application, name, "applied", version));
         Map<Row, String> refreshed = observe(application, table);
         for (Row row : table.rows()) {
             if (states.get(row.property()).path("detail").asString("").contains("within 30 seconds")) {
+                assertThat(states.get(row.property()).path("state").asString()).isEqualTo("unknown");
+                states.put(row.property(),
+                        await().atMost(Application.PATIENCE).pollInterval(Duration.ofSeconds(1)).until(
+                                () -> states(application, name, "applied", version).get(row.property()),
+                                report -> !report.path("state").asString().equals("unknown")));
                 refreshed.put(row, await().atMost(Application.PATIENCE).until(() -> observe(application, row),
                         seen -> !seen.equals(before.get(row))));
             }
