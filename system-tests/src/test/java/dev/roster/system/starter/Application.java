@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.system.JavaProcess;
 import dev.roster.test.FreePorts;
 import dev.roster.test.JavaCommand;
+import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterServerExtension;
 import java.io.File;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class Application implements AutoCloseable {
     /** Only a test that fails waits so long. */
     static final Duration PATIENCE = Duration.ofSeconds(120);
 
-    private final RosterServerExtension roster;
+    private final RosterProcess roster;
     private final String namespace;
     private final String name;
     private final Path directory;
@@ -45,13 +46,18 @@ final class Application implements AutoCloseable {
         this(roster, namespace, name, line, directory, line.jars());
     }
 
+    Application(RosterServerExtension roster, String namespace, String name, BootLine line, Path directory,
+            List<Path> jars) throws IOException {
+        this(roster.process(), namespace, name, line, directory, jars);
+    }
+
     /**
      * Compiles the application.
      *
      * @param name its name and folder; the main class is {@code name.Name}
      * @param directory an empty directory, which becomes its working directory and its home
      */
-    Application(RosterServerExtension roster, String namespace, String name, BootLine line, Path directory,
+    Application(RosterProcess roster, String namespace, String name, BootLine line, Path directory,
             List<Path> jars) throws IOException {
         this.roster = roster;
         this.namespace = namespace;

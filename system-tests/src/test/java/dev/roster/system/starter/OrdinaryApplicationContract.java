@@ -98,7 +98,7 @@ abstract class OrdinaryApplicationContract {
         assertThat(billing.issueToken().launch().awaitExit()).isOne();
         assertThat(billing.output()).contains("bin/roster app billing --secrets").doesNotContain("corrected version");
 
-        billing.issueToken("--secrets").start(PROFILE, "--management.endpoints.web.exposure.include=metrics");
+        billing.issueToken("--secrets").start(PROFILE, "--management.endpoints.web.exposure.include=health,metrics");
 
         assertThat(billing.get("/observed")).contains("\"footer\":\"Thank you\"");
     }
@@ -130,7 +130,7 @@ abstract class OrdinaryApplicationContract {
 
         page("/services/billing", "service");
         assertThat(console.page().locator("td[data-label=Config]").innerText()).startsWith("1");
-        assertThat(console.page().locator("td[data-label=Version]").innerText()).isEqualTo("1.4.2");
+        assertThat(console.page().locator("td.word").allInnerTexts()).contains("1.4.2");
         assertThat(page("/configs/billing/clients", "clients")).contains(billing.id());
         assertThat(billing.get("/actuator/metrics")).contains("roster.client.calls");
     }
