@@ -22,6 +22,11 @@ class HandlerRulesTest extends ServerTest {
     private static final Set<String> NOT_AUDITED = Set.of("heartbeat", "heartbeats", "{check}", "watch", "datacenters",
             "config-reports", "check", "sessions", "claims", "counters", "items", "take", "arrivals", "keep-alive");
 
+    /** Every instance posts to these at its start. They audit only real writes, which {@code CheckApiTest} shows. */
+    private static final Set<String> AUDITED_IF_NEW = Set.of(
+            "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied",
+            "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/files");
+
     @Autowired
     private RequestMappingHandlerMapping requestMappingHandlerMapping;
 
@@ -66,7 +71,9 @@ class HandlerRulesTest extends ServerTest {
             boolean changes = !Set.of(RequestMethod.GET).equals(info.getMethodsCondition().getMethods());
             boolean exempt = info.getPatternValues().stream()
                     .anyMatch(path -> Stream.of(path.split("/")).anyMatch(NOT_AUDITED::contains));
-            if (ofApi && changes && !exempt) {
+            boolean ifNew = AUDITED_IF_NEW.containsAll(info.getPatternValues())
+                    && Set.of(RequestMethod.POST).equals(info.getMethodsCondition().getMethods());
+            if (ofApi && changes && !exempt && !ifNew) {
                 assertThat(method.hasMethodAnnotation(Audited.class)).as(info + " is @Audited").isTrue();
             }
         });
