@@ -222,7 +222,10 @@ public final class DeliveryReports {
                 .filter(one -> one.report().fetched() == version && !one.report().errors().isEmpty())
                 .findFirst().map(one -> {
                     BindingError error = one.report().errors().getFirst();
-                    return one.id() + ": " + (error.property().isEmpty() ? "" : error.property() + ": ")
+                    // The step may have named either id.
+                    String name = one.client().value();
+                    String ids = name.equals(one.id()) ? name : one.id() + " alias " + name;
+                    return ids + ": " + (error.property().isEmpty() ? "" : error.property() + ": ")
                             + error.message();
                 });
     }
