@@ -87,7 +87,7 @@ class GrayReleaseIT {
         GrayEvent last = ended.timeline().getLast();
         assertThat(last.by()).isEqualTo("(automatic)");
         assertThat(last.detail()).contains("orders-1: greeting.times: expected int");
-        assertThat(last.adoption()).isEqualTo(new AdoptedVersion(2, 0, 1, 1, 0));
+        assertThat(last.adoption()).isEqualTo(new AdoptedVersion(2, 0, 1, 1, 0, 0, null));
         ended.timeline().forEach(event -> System.out.printf("%s %s by %s: %s%n", event.at(), event.kind(), event.by(),
                 event.detail()));
         assertThat(canary.get("/greeting")).as("it went on with what it had").isEqualTo("200 Hello");
