@@ -34,7 +34,7 @@ interface CodeConventions {
     @Test
     default void nothingIsInjectedIntoFields() {
         check(NO_CLASSES_SHOULD_USE_FIELD_INJECTION
-                .because("an object that is made without what it needs is wrong until somebody else repairs it"));
+                .because("an object must be complete when its constructor returns"));
     }
 
     @Test

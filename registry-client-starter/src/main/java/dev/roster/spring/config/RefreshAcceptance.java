@@ -21,7 +21,7 @@ final class RefreshAcceptance implements ApplicationListener<RefreshScopeRefresh
         this.context = context;
     }
 
-    /** The last step of Spring Cloud's refresh, whoever has asked for it. */
+    /** The last step of Spring Cloud's refresh, manual or automatic. */
     @Override
     public void onApplicationEvent(RefreshScopeRefreshedEvent event) {
         refreshed();

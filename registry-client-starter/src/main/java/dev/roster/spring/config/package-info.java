@@ -3,7 +3,7 @@
  * items as they were written, and reports on what became of a version. Settings are {@code roster.config.*}.
  *
  * <p>Offers users {@link dev.roster.spring.config.RosterConfigListener} and {@link dev.roster.spring.config.RosterConfigEvent}, and
- * the {@linkplain dev.roster.spring.config.RosterConfigSource#reports reports} to whoever shows how it stands. A refresh
+ * the {@linkplain dev.roster.spring.config.RosterConfigSource#reports reports} to the Actuator endpoint. A refresh
  * never registers anew; all that this package adds to the registration is the warning about items that it may not read.
  *
  * <p>A denied item costs no other: the client leaves it out of the stream, and tries it again. A version becomes the last

@@ -105,7 +105,7 @@ final class MetadataCollector {
                 LOG.debug("The type of bean {} is not known", bean, e);
             }
         }
-        // A source is a class or class#method. Those whose condition did not match have no bean.
+        // A source is a class or class#method. It has no bean if its condition did not match.
         ConditionEvaluationReport.get(beans).getConditionAndOutcomesBySource().keySet()
                 .forEach(source -> enqueue(source.split("#", 2)[0]));
     }

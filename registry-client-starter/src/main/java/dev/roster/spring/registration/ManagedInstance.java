@@ -11,10 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance that the application wants registered, and whether it may be: not while the application is ill, and not while
- * somebody has taken it out of service. One that is taken away drains before, and is listed as unhealthy if its
- * health is the reason. Safe for use by several threads; what changes it
- * waits for Roster, some seconds at most, and what takes it away also for those who call it.
+ * Keeps an instance registered while the application is healthy and its status is not overridden. It drains before it
+ * leaves, and is listed as unhealthy if its health is the reason. Thread-safe. A change blocks for up to a few seconds
+ * on the server, and leaving also waits for the instance's callers.
  */
 final class ManagedInstance {
     private final RosterClient client;

@@ -54,6 +54,7 @@ class SuppliedMetadataIT {
                 public void run(String... arguments) throws InterruptedException {
                     System.out.println("sending before ready: " + Thread.getAllStackTraces().keySet().stream()
                             .anyMatch(thread -> thread.getName().equals("roster-metadata")));
+                    // Polls, since the test holds this process back from becoming ready by a file.
                     while (new java.io.File("hold").exists()) {
                         Thread.sleep(50);
                     }
