@@ -28,4 +28,13 @@ public final class Tools {
                 () -> "SKIPPED: " + program + " is missing (docs/operating/tools.md)");
         return found.orElseThrow();
     }
+
+    /** Returns a program that {@code bin/install-tools long} has installed from conda-forge, or skips the test and says so. */
+    public static Path requireFromConda(String program) {
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        Path file = Path.of(home, ".cache", "roster", "conda", "bin", program);
+        Assumptions.assumeTrue(Files.isExecutable(file),
+                () -> "SKIPPED: " + file + " is missing: 'bin/install-tools long' installs it with micromamba");
+        return file;
+    }
 }
