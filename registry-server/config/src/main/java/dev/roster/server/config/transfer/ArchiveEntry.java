@@ -1,6 +1,8 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
+import dev.roster.server.platform.DecodedText;
+import dev.roster.server.platform.MalformedTextException;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +74,18 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
      * @throws UnusableArchiveException if the total unpacked size exceeds the limit
      */
     DecodedText text(int most, @Nullable Charset said) {
-        return DecodedText.of(content.read(most), said);
+        return decode(content.read(most), said);
+    }
+
+    /** Decodes imported text, or throws a {@link MalformedEntryException} that names the option for its encoding. */
+    static DecodedText decode(byte[] bytes, @Nullable Charset said) {
+        try {
+            return DecodedText.of(bytes, said);
+        } catch (MalformedTextException e) {
+            String examples = e.line() == null ? "encoding=UTF-16LE" : "encoding=windows-1252 or encoding=GBK";
+            throw new MalformedEntryException(new ImportError(e.line(), e.column(), e.problem(),
+                    "text in UTF-8, or its encoding to be said, such as " + examples));
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
+import dev.roster.server.platform.DecodedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,7 @@ final class ArchiveReader {
         }
         DecodedText text;
         try {
-            text = DecodedText.of(archive, said.encoding());
+            text = ArchiveEntry.decode(archive, said.encoding());
         } catch (MalformedEntryException e) {
             throw new UnusableArchiveException("", said.source() == null ? "is no zip file" : e.flaw().problem(),
                     said.source() == null ? EXPECTED : e.flaw().expected());

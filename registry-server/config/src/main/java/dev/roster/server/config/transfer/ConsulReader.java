@@ -5,7 +5,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.JsonRows;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
-import java.nio.charset.StandardCharsets;
+import dev.roster.server.platform.DecodedText;
 import java.util.Base64;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -129,6 +129,6 @@ final class ConsulReader {
     }
 
     private DecodedText text(String base64) {
-        return DecodedText.of(Base64.getDecoder().decode(base64), options.encoding());
+        return ArchiveEntry.decode(Base64.getDecoder().decode(base64), options.encoding());
     }
 }

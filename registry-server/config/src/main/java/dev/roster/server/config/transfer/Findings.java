@@ -10,6 +10,7 @@ import dev.roster.server.config.transfer.ImportException.UnusableArchiveExceptio
 import dev.roster.server.config.transfer.ImportPlan.Candidate;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
+import dev.roster.server.platform.DecodedText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;

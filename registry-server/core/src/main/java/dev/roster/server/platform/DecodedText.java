@@ -1,4 +1,4 @@
-package dev.roster.server.config.transfer;
+package dev.roster.server.platform;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the text
  * @param charset what it was read as
  */
-record DecodedText(String text, Charset charset) {
-    private static final String EXPECTED = "text in UTF-8, or its encoding to be said, such as encoding=windows-1252 or encoding=GBK";
+public record DecodedText(String text, Charset charset) {
     private static final char REPLACEMENT = '\uFFFD';
     private static final int BUFFER_CHARACTERS = 8192;
 
@@ -58,9 +57,9 @@ record DecodedText(String text, Charset charset) {
      * Decodes a text.
      *
      * @param said the fallback encoding for unmarked text that is not UTF-8, null if not given
-     * @throws MalformedEntryException if it is in none of these
+     * @throws MalformedTextException if it is in none of these
      */
-    static DecodedText of(byte[] bytes, @Nullable Charset said) {
+    public static DecodedText of(byte[] bytes, @Nullable Charset said) {
         for (Mark mark : Mark.values()) {
             if (mark.isAtBeginOf(bytes)) {
                 return new DecodedText(required(bytes, mark.bytes.length(), mark.charset()), mark.charset());
@@ -82,7 +81,7 @@ record DecodedText(String text, Charset charset) {
     }
 
     /** Returns XML with its declaration changed to UTF-8, since the original encoding no longer applies. */
-    DecodedText declaringUtf8() {
+    public DecodedText declaringUtf8() {
         return charset.equals(StandardCharsets.UTF_8)
                 ? this
                 : new DecodedText(DECLARATION.matcher(text).replaceFirst("$1UTF-8"), charset);
@@ -111,8 +110,7 @@ record DecodedText(String text, Charset charset) {
                 return new DecodedText(text, said);
             }
         }
-        throw new MalformedEntryException(ImportError.of("has zero bytes, as text in UTF-16 without a byte-order mark",
-                "text in UTF-8, or its encoding to be said, such as encoding=UTF-16LE"));
+        throw new MalformedTextException("has zero bytes, as text in UTF-16 without a byte-order mark", null, null);
     }
 
     private static @Nullable Charset declared(byte[] bytes) {
@@ -145,7 +143,7 @@ record DecodedText(String text, Charset charset) {
     }
 
     /** Builds an error that locates the first invalid byte. */
-    private static MalformedEntryException malformed(byte[] bytes, int from, Charset charset) {
+    private static MalformedTextException malformed(byte[] bytes, int from, Charset charset) {
         CharsetDecoder decoder = charset.newDecoder();
         ByteBuffer input = ByteBuffer.wrap(bytes, from, bytes.length - from);
         CharBuffer output = CharBuffer.allocate(BUFFER_CHARACTERS);
@@ -165,7 +163,6 @@ record DecodedText(String text, Charset charset) {
         String found = input.hasRemaining()
                 ? ": found the byte " + "%02X".formatted(Byte.toUnsignedInt(input.get()))
                 : "";
-        return new MalformedEntryException(
-                new ImportError(line, column, "is not " + charset.name() + found, EXPECTED));
+        return new MalformedTextException("is not " + charset.name() + found, line, column);
     }
 }
