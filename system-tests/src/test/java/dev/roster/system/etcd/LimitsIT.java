@@ -161,17 +161,17 @@ class LimitsIT {
     }
 
     @Test
-    void refusesMoreRangesToAClientThatReadsNone() throws Exception {
+    void letsRangesWaitWhileTheirClientReadsNone() throws Exception {
         assertThat(put("large", MEBIBYTE)).isEqualTo("OK");
 
         List<Call> calls = IntStream.range(0, 1000)
                 .mapToObj(i -> greedy.ask(RANGE, getting("large").setSerializable(i % 2 == 0))).toList();
 
-        await("most are refused", () -> calls.stream().filter(Call::isOver).count() >= 1000 - MAX_MEMORY / MEBIBYTE);
-        assertThat(calls).filteredOn(Call::isOver).extracting(Call::status)
-                .anyMatch(status -> status.startsWith("RESOURCE_EXHAUSTED"));
+        await("most wait", () -> metric("roster_protocol_responses_waiting") >= 1000 - MAX_MEMORY / MEBIBYTE);
         assertThat(modest.ask(RANGE, getting("large")).status()).isEqualTo("OK");
         checkMemory("1 GB of ranges that are not read");
+        calls.forEach(Call::readOn);
+        assertThat(calls).extracting(Call::status).containsOnly("OK");
     }
 
     @Test

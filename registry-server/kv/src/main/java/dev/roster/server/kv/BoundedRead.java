@@ -24,38 +24,76 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the keys of one response from the local replica, within the response limits. Not thread-safe. */
+/**
+ * Reads the keys of one response from the local replica, within the response limits. With a {@link ReadBudget}, the
+ * largest range does not count towards them, and a query that has a limit is cut to them. Not thread-safe.
+ */
 final class BoundedRead {
 
     private final Store store;
     private final Tree tree;
     private final ReadView view;
+    private final @Nullable ReadBudget budget;
 
     /** The ranges that the transaction has written so far; null unless it produced the view's revision. */
     private @Nullable List<KeyRange> written;
     private int keys;
     private long bytes;
+    private int exemptKeys;
+    private long exemptBytes;
 
     BoundedRead(Store store, Tree tree, ReadView view) {
+        this(store, tree, view, null);
+    }
+
+    BoundedRead(Store store, Tree tree, ReadView view, @Nullable ReadBudget budget) {
         this.store = store;
         this.tree = tree;
         this.view = view;
+        this.budget = budget;
     }
 
     /** Runs a query whose range is in store keys. */
     KeysFound find(KeyQuery stored, @Nullable Revision at) {
-        KeyQuery query = stored.limit(Math.min(stored.limit(), KeyLimits.MAX_ANSWER_KEYS + 1));
+        boolean paged = budget != null && stored.limit() < Integer.MAX_VALUE;
+        boolean keysOnly = stored.detail() == KeyQuery.Detail.WITHOUT_VALUE;
+        // Whole keys are only references into the store, so nothing is copied before there is memory for it.
+        KeyQuery query = keysOnly ? stored.detail(KeyQuery.Detail.WHOLE) : stored;
+        if (budget == null || paged) {
+            query = query.limit(Math.min(query.limit(), KeyLimits.MAX_ANSWER_KEYS + 1));
+        }
         KeysFound found = at == null && written != null
                 ? view.queryMidway(query, written)
                 : CompactionMark.viewAt(store, view, tree, at).query(query);
-        List<KeyValue> relative = new ArrayList<>(found.keys().size());
+        int taken = 0;
+        long size = 0;
         for (KeyValue key : found.keys()) {
-            keys++;
-            bytes += tree.bytesOf(key);
-            KeyLimits.checkAnswer(keys, bytes);
-            relative.add(tree.relative(key));
+            long grown = size + tree.bytesOf(key) - (keysOnly ? key.value().size() : 0);
+            if (paged && !KeyLimits.fitsAnswer(taken + 1, grown)) {
+                break;
+            }
+            taken++;
+            size = grown;
         }
-        return new KeysFound(relative, found.more(), found.count());
+        count(taken, size);
+        List<KeyValue> relative = new ArrayList<>(taken);
+        for (KeyValue key : found.keys().subList(0, taken)) {
+            relative.add(tree.relative(keysOnly ? key.withoutValue() : key));
+        }
+        return new KeysFound(relative, found.more() || taken < found.keys().size(), found.count());
+    }
+
+    private void count(int rangeKeys, long rangeBytes) {
+        keys += rangeKeys;
+        bytes += rangeBytes;
+        if (budget == null) {
+            KeyLimits.checkAnswer(keys, bytes);
+            return;
+        }
+        exemptKeys = Math.max(exemptKeys, rangeKeys);
+        exemptBytes = Math.max(exemptBytes, rangeBytes);
+        KeyLimits.checkAnswer(keys - exemptKeys, bytes - exemptBytes);
+        budget.reserve(keys, bytes);
     }
 
     /** Evaluates a transaction without writing. For one with writes, this checks that its response would fit. */

@@ -63,9 +63,13 @@ public final class KeyLimits {
         }
     }
 
+    static boolean fitsAnswer(int keys, long bytes) {
+        return keys <= MAX_ANSWER_KEYS && bytes <= MAX_ANSWER_BYTES;
+    }
+
     /** Rejects a response that is too large. */
     public static void checkAnswer(int keys, long bytes) {
-        if (keys > MAX_ANSWER_KEYS || bytes > MAX_ANSWER_BYTES) {
+        if (!fitsAnswer(keys, bytes)) {
             throw new AnswerTooLargeException(MAX_ANSWER_KEYS, MAX_ANSWER_BYTES);
         }
     }

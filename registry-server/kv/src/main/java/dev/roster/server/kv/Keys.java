@@ -78,10 +78,21 @@ public final class Keys {
      */
     public CompletableFuture<Found> range(Caller caller, Tree tree, KeyQuery query, @Nullable Revision at,
             boolean linearizable) {
+        return range(caller, tree, query, at, linearizable, null);
+    }
+
+    /**
+     * Runs a query whose response may be of any size. If the query has a limit, the response is cut to the response
+     * limits and says that there is more.
+     *
+     * @param budget null to reject a response beyond those limits instead
+     */
+    public CompletableFuture<Found> range(Caller caller, Tree tree, KeyQuery query, @Nullable Revision at,
+            boolean linearizable, @Nullable ReadBudget budget) {
         tree.require(caller, Tree.READ, query.range());
         KeyQuery stored = query.in(tree.stored(query.range()));
         return view(linearizable).thenCompose(view -> scans.run(view, List.of(stored.range()),
-                () -> new Found(new BoundedRead(store, tree, view).find(stored, at), view.revision())));
+                () -> new Found(new BoundedRead(store, tree, view, budget).find(stored, at), view.revision())));
     }
 
     private CompletableFuture<ReadView> view(boolean linearizable) {
@@ -90,7 +101,7 @@ public final class Keys {
 
     /** Runs a transaction. One without writes is a linearizable read. */
     public CompletableFuture<TxnResult> commit(Caller caller, Tree tree, Txn txn) {
-        return commit(caller, tree, txn, true);
+        return commit(caller, tree, txn, true, null);
     }
 
     /**
@@ -98,15 +109,17 @@ public final class Keys {
      * {@link OutcomeUnknownException} means that nothing was changed.
      *
      * @param linearizable as in {@link #range}, for a transaction without writes
+     * @param budget likewise
      */
-    public CompletableFuture<TxnResult> commit(Caller caller, Tree tree, Txn txn, boolean linearizable) {
+    public CompletableFuture<TxnResult> commit(Caller caller, Tree tree, Txn txn, boolean linearizable,
+            @Nullable ReadBudget budget) {
         TreeTxn checked = new TreeTxn(caller, tree, txn, LeaseId.NONE);
         if (checked.writes()) {
             return write(checked);
         }
         return view(linearizable).thenCompose(view -> scans.run(view, checked.ranges(), () -> {
             checked.checkSpan(view);
-            return new BoundedRead(store, tree, view).evaluate(txn);
+            return new BoundedRead(store, tree, view, budget).evaluate(txn);
         }));
     }
 

@@ -25,6 +25,7 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.OperationResult.KeyPut;
 import dev.roster.server.store.OperationResult.KeysDeleted;
+import dev.roster.server.store.OperationResult.KeysFound;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
@@ -32,6 +33,7 @@ import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -159,6 +161,24 @@ class KeysTest extends KeysFixture {
                 .hasMessageStartingWith("ranges");
         assertThatThrownBy(() -> commit(Txn.when(Collections.nCopies(100, none), putting("a", ""))))
                 .isInstanceOf(InvalidArgumentException.class).hasMessageStartingWith("ranges");
+    }
+
+    @Test
+    void withABudgetServesAnyNumberOfKeysAndCutsOnlyAQueryWithALimit() {
+        fill(101, LeaseId.NONE);
+        KeyQuery all = KeyQuery.of(KeyRange.ALL).detail(KeyQuery.Detail.WITHOUT_VALUE);
+        List<Integer> reserved = new ArrayList<>();
+        ReadBudget budget = (count, _) -> reserved.add(count);
+
+        KeysFound whole = await(keys.range(ADMIN, TREE, all, null, true, budget)).keys();
+        KeysFound page = await(keys.range(ADMIN, TREE, all.limit(200_000), null, true, budget)).keys();
+        TxnResult inTxn = await(keys.commit(ADMIN, TREE, Txn.of(new QueryKeys(all, null)), true, budget));
+
+        assertThat(whole.keys()).hasSize(101_000);
+        assertThat(whole.more()).isFalse();
+        assertThat(page).isEqualTo(new KeysFound(whole.keys().subList(0, 100_000), true, 101_000));
+        assertThat(inTxn.results()).containsExactly(whole);
+        assertThat(reserved).containsExactly(101_000, 100_000, 101_000);
     }
 
     @Test

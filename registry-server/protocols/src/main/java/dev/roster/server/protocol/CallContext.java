@@ -2,6 +2,7 @@ package dev.roster.server.protocol;
 
 import dev.roster.server.admission.AdmissionPipeline.Admission;
 import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -188,6 +189,9 @@ final class CallContext<T> {
                 }
             }
             updateClient(outcome);
+            if (failure != null) {
+                parts.problems().find(failure).ifPresent(problem -> noteLimit(failure, problem));
+            }
             gate.measure(operation, outcome, nowNanos() - beganNanos);
             if (summarized != null) {
                 parts.audit().count(gate, summarized, operation.action(), target, outcome);
@@ -198,6 +202,17 @@ final class CallContext<T> {
             } else {
                 result.completeExceptionally(failure);
             }
+        }
+    }
+
+    private void noteLimit(Throwable failure, ProblemReport problem) {
+        Limit limit = Limit.causing(failure, problem.kind());
+        if (limit != null) {
+            // The value of an argument may be secret.
+            String detail = failure instanceof InvalidArgumentException e
+                    ? "expected " + e.expected()
+                    : problem.detail();
+            peer.noteRejection(limit, gate.nameOf(operation) + ": " + detail);
         }
     }
 

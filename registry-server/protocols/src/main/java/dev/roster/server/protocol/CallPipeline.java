@@ -119,6 +119,10 @@ public final class CallPipeline {
                         reads ? null : operation.action()));
     }
 
+    String nameOf(Operation operation) {
+        return protocol.label() + " " + operation.name();
+    }
+
     /** Adds protocol and namespace to the target of an audit entry. */
     Map<String, String> target(Map<String, String> named) {
         Map<String, String> target = new TreeMap<>(named);

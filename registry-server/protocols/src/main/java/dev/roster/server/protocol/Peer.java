@@ -27,4 +27,11 @@ public interface Peer {
 
     /** Releases {@linkplain #hold held} memory. Closing the connection releases all of it. */
     void release(long bytes);
+
+    /**
+     * Logs and counts that a limit has rejected a call of this client.
+     *
+     * @param detail for the log, so without data that the client has sent
+     */
+    void noteRejection(Limit limit, String detail);
 }

@@ -102,6 +102,9 @@ class CallPipelineTest {
         public void hold(long bytes) {}
 
         @Override
+        public void noteRejection(Limit limit, String detail) {}
+
+        @Override
         public void release(long bytes) {}
     }
 

@@ -1,11 +1,13 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.protocol.Limit;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,6 +30,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
                     "too many unread answers on this connection; the call was carried out, and its answer dropped");
 
     private final Connection connection;
+    private final int streamId;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile boolean urgent;
@@ -40,10 +43,21 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     BoundedCall(ServerCall<Q, A> call) {
         super(call);
         this.connection = Connection.of(call);
+        // With a direct executor, a call is created while the headers of its stream are being read.
+        this.streamId = ((Http2ConnectionHandler) connection.http2().handler()).connection().remote()
+                .lastStreamCreated();
     }
 
     Connection connection() {
         return connection;
+    }
+
+    int streamId() {
+        return streamId;
+    }
+
+    boolean isClosed() {
+        return closed.get();
     }
 
     void markUrgent() {
@@ -52,7 +66,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     Listener<Q> start(Metadata headers, ServerCallHandler<Q, A> handler) {
         if (!connection.hasRoom()) {
-            close(BUSY, new Metadata());
+            reject(BUSY);
             return new Listener<>() {};
         }
         connection.delivers(0);
@@ -81,7 +95,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     void requestHas(long bytes) {
         requestBytes = bytes;
         if (bytes > LARGE_BYTES && !delivered && !connection.hasRoom()) {
-            close(BUSY, new Metadata());
+            reject(BUSY);
         }
     }
 
@@ -99,7 +113,13 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private void wake() {
         waiting.set(false);
-        if (listener != null && !isCancelled() && isReady()) {
+        if (!isCancelled() && isReady()) {
+            signalReady();
+        }
+    }
+
+    void signalReady() {
+        if (listener != null) {
             listener.onReady();
         }
     }
@@ -117,9 +137,23 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             // Sending would use untracked memory. The connection is closed, so the call is about to be cancelled.
             closed.set(true);
         } else if (!connection.hasRoom() && isTooMuch(message)) {
-            close(UNSENT, new Metadata());
+            reject(UNSENT);
         } else if (!closed.get()) {
             super.sendMessage(message);
+        }
+    }
+
+    private void reject(Status status) {
+        if (!closed.get()) {
+            connection.noteRejection(Limit.MEMORY, status.getDescription() + " (roster.protocol.max-memory)");
+            close(status, new Metadata());
+        }
+    }
+
+    /** Notes a message that gRPC itself has rejected, which no handler sees. */
+    void ended(Status status) {
+        if (!closed.get() && status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+            connection.noteRejection(Limit.REQUEST_SIZE, String.valueOf(status.getDescription()));
         }
     }
 

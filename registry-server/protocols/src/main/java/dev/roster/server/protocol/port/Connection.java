@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Peer;
 import io.grpc.Attributes;
 import io.grpc.ServerCall;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
 
 /** A connection to a port, with the memory that it holds. It is the peer of the calls of gRPC on it. Thread-safe. */
 public final class Connection implements Peer {
@@ -32,6 +34,7 @@ public final class Connection implements Peer {
     private final AtomicLong held = new AtomicLong();
     private volatile Optional<X509Certificate> certificate = Optional.empty();
     private volatile long requestBytes;
+    private volatile @Nullable ChannelHandlerContext http2;
 
     Connection(Channel channel, String address, Connections all) {
         this.channel = channel;
@@ -88,6 +91,11 @@ public final class Connection implements Peer {
     }
 
     @Override
+    public void noteRejection(Limit limit, String detail) {
+        all.rejections().note(limit, address, detail);
+    }
+
+    @Override
     public void release(long bytes) {
         hold(-bytes);
     }
@@ -109,6 +117,15 @@ public final class Connection implements Peer {
         } catch (SSLPeerUnverifiedException e) {
             certificate = Optional.empty();
         }
+    }
+
+    void speaksGrpc(ChannelHandlerContext handlerContext) {
+        http2 = handlerContext;
+    }
+
+    /** Returns the context of gRPC's handler. */
+    ChannelHandlerContext http2() {
+        return Objects.requireNonNull(http2);
     }
 
     void delivers(long bytes) {

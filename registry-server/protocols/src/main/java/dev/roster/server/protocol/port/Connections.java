@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.protocol.Limit;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -37,6 +38,7 @@ public final class Connections {
     private final AtomicLong bytes = new AtomicLong();
     private final Counter tooMany;
     private final Counter tooLarge;
+    private final Rejections rejections;
 
     /** Whether half of the memory has been taken all the time since the last {@link #relieve}. */
     private volatile boolean scarce;
@@ -52,6 +54,7 @@ public final class Connections {
         this.maxBytes = maxBytes;
         this.tooMany = dropped("connections", meters);
         this.tooLarge = dropped("memory", meters);
+        this.rejections = new Rejections(meters);
         Gauge.builder("roster.protocol.connections", all, Set::size)
                 .description("Open connections of foreign protocols").register(meters);
         Gauge.builder("roster.protocol.memory", bytes, AtomicLong::get).baseUnit("bytes")
@@ -69,8 +72,14 @@ public final class Connections {
         boolean fits = byAddress.merge(connection.address(), 1, Integer::sum) <= max / 2 && all.size() <= max;
         if (!fits) {
             tooMany.increment();
+            connection.noteRejection(Limit.CONNECTIONS, "a member takes " + max
+                    + " connections, half of them from one address (roster.protocol.max-connections)");
         }
         return fits;
+    }
+
+    Rejections rejections() {
+        return rejections;
     }
 
     void remove(Connection connection) {

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -196,7 +197,7 @@ public final class FramedConnection {
                 closing = true;
                 Optional.of(unread.toString(at, frames.lengthBytes(), StandardCharsets.US_ASCII)).filter(_ -> first)
                         .flatMap(handler::word)
-                        .ifPresentOrElse(this::answerWord, connection::cut);
+                        .ifPresentOrElse(this::answerWord, () -> rejectMessage(length));
                 return false;
             }
             if (unread.readableBytes() < frames.lengthBytes() + length) {
@@ -206,6 +207,12 @@ public final class FramedConnection {
             unread.skipBytes(frames.lengthBytes()).readBytes(message);
             workOn(message);
             return true;
+        }
+
+        private void rejectMessage(long length) {
+            connection.noteRejection(Limit.REQUEST_SIZE,
+                    "a message has " + length + " bytes, expected at most " + frames.maxBytes());
+            connection.cut();
         }
 
         private void answerWord(CompletableFuture<String> answer) {

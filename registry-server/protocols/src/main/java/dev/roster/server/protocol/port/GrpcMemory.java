@@ -103,6 +103,10 @@ final class GrpcMemory extends ServerStreamTracer.Factory implements ServerInter
         public void streamClosed(Status status) {
             ended = true;
             hold(-callBytes - received);
+            BoundedCall<?, ?> known = call;
+            if (known != null) {
+                known.ended(status);
+            }
         }
 
         private void hold(long bytes) {

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.protocol.Limit;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -164,6 +165,9 @@ final class HttpConnection extends ChannelDuplexHandler {
 
     /** Queues an error response, and reads no further request. */
     private void refuse(ChannelHandlerContext context, int status, String why) {
+        if (status != 400) {
+            connection.noteRejection(status == 503 ? Limit.MEMORY : Limit.REQUEST_SIZE, why);
+        }
         refused = true;
         reading = null;
         HttpRequest last = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");

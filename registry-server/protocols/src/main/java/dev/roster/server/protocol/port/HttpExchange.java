@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.port;
 
 import dev.roster.server.admission.AuthorizationHeader;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
@@ -267,6 +268,11 @@ public final class HttpExchange implements Peer {
     @Override
     public void hold(long bytes) {
         connection.hold(bytes);
+    }
+
+    @Override
+    public void noteRejection(Limit limit, String detail) {
+        connection.noteRejection(limit, detail);
     }
 
     @Override

@@ -148,6 +148,7 @@ final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator 
 
         private void speakGrpc(ChannelHandlerContext context) {
             context.pipeline().addAfter(context.name(), null, grpc).addLast(new GrpcMemory.Frames(connection, grpc));
+            connection.speaksGrpc(context.pipeline().context(grpc));
             grpc.handleProtocolNegotiationCompleted(Attributes.newBuilder().set(Connection.KEY, connection)
                     .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress()).build(), null);
         }

@@ -11,12 +11,15 @@ import dev.roster.server.ServerTest;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.security.Credentials;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import io.grpc.Status;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +31,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -49,10 +51,14 @@ class RunningCallTest extends ServerTest {
     private static final EmptyRequest MESSAGE = EmptyRequest.getDefaultInstance();
     private static final Call.Signature<EmptyRequest> CALL = Call.named("test.Test/Test", MESSAGE);
     private static final Operation READ = Operation.read("test");
+    private static final Message LARGE = KeyValuePair.newBuilder().setValue(ByteString.copyFrom(new byte[100_000]))
+            .build();
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final List<Message> sent = new ArrayList<>();
-    private final Semaphore queuedBytes = new Semaphore(250_000);
+    private final List<Limit> rejections = new ArrayList<>();
+    private final MeterRegistry meters = new SimpleMeterRegistry();
+    private final ResponseMemory memory = new ResponseMemory(250_000, meters);
     private final AtomicLong nanos = new AtomicLong();
     private Runnable second = () -> {};
     private @Nullable String leader = "m";
@@ -62,6 +68,7 @@ class RunningCallTest extends ServerTest {
     private boolean conversationClosed;
     private int requested;
     private long held;
+    private long written;
 
     @Autowired
     private CallPipelines gates;
@@ -76,7 +83,13 @@ class RunningCallTest extends ServerTest {
         @Override
         public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
             second = task;
-            return schedule(() -> {}, 1, TimeUnit.DAYS);
+            return super.schedule(() -> {}, 1, TimeUnit.DAYS);
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            tasks.add(task);
+            return super.schedule(() -> {}, 1, TimeUnit.DAYS);
         }
     };
 
@@ -162,6 +175,7 @@ class RunningCallTest extends ServerTest {
 
     @Test
     void refusesLargeResponsesThatPileUpBeforeTheirConnection() throws InterruptedException {
+        ready = false;
         List<CompletableFuture<Message>> answers = new ArrayList<>();
         Call<EmptyRequest> call = CALL.unary(READ, (_, _) -> {
             answers.add(new CompletableFuture<>());
@@ -173,14 +187,52 @@ class RunningCallTest extends ServerTest {
         ask(call);
         runUntil(() -> answers.size() == 3);
 
-        answers.forEach(answer -> answer
-                .complete(KeyValuePair.newBuilder().setValue(ByteString.copyFrom(new byte[100_000])).build()));
+        answers.forEach(answer -> answer.complete(LARGE));
         first.cancel();
         runUntil(tasks::isEmpty);
 
         assertThat(sent).hasSize(1);
         assertThat(end()).isEqualTo("RESOURCE_EXHAUSTED etcdserver: too many requests");
-        assertThat(queuedBytes.availablePermits()).isEqualTo(250_000);
+        assertThat(rejections).containsExactly(Limit.MEMORY);
+        assertThat(memory.new Reservation(new Client()).keep(250_000 - LARGE.getSerializedSize()))
+                .as("only the unread response is held").isTrue();
+    }
+
+    @Test
+    void letsLargeReadsWaitForMemoryUntilTheirClientGoes() throws InterruptedException {
+        ready = false;
+        RunningCall<EmptyRequest> first = askLargeRead();
+        runUntil(() -> sent.size() == 1);
+        RunningCall<EmptyRequest> gone = askLargeRead();
+        askLargeRead();
+        runUntil(() -> waiting() == 2 && tasks.isEmpty());
+        assertThat(written).isZero();
+
+        gone.cancel();
+        ready = true;
+        first.run(first::onReady);
+        runUntil(tasks::isEmpty);
+
+        assertThat(written).isEqualTo(2L * LARGE.getSerializedSize());
+        assertThat(status).isEqualTo(Status.OK);
+        assertThat(waiting()).isZero();
+    }
+
+    @Test
+    void endsAnUnreadResponseOnlyWhenAnotherNeedsItsMemory() throws InterruptedException {
+        ready = false;
+        askLargeRead();
+        runUntil(() -> sent.size() == 1);
+        pass(1);
+        assertThat(status).isNull();
+        askLargeRead();
+        runUntil(() -> waiting() == 1);
+
+        pass(1);
+
+        assertThat(end()).startsWith("RESOURCE_EXHAUSTED roster: the client has read less");
+        assertThat(rejections).containsExactly(Limit.MEMORY);
+        runUntil(() -> sent.size() == 2);
     }
 
     @Test
@@ -200,6 +252,17 @@ class RunningCallTest extends ServerTest {
 
         assertThat(stopped).succeedsWithin(PATIENCE);
         assertThat(sent).hasSize(1);
+    }
+
+    private RunningCall<EmptyRequest> askLargeRead() throws InterruptedException {
+        return ask(CALL.budgeted(_ -> READ, (_, _, budget) -> CompletableFuture.supplyAsync(() -> {
+            budget.reserve(1, LARGE.getSerializedSize());
+            return LARGE;
+        }, loop)));
+    }
+
+    private int waiting() {
+        return (int) meters.get("roster.protocol.responses.waiting").gauge().value();
     }
 
     private Call.Streaming<EmptyRequest> echo() {
@@ -224,7 +287,7 @@ class RunningCallTest extends ServerTest {
         Headers headers = new Headers(() -> new ClusterState("c", "m", leader, 1, 1, List.of(), 1, true), () -> 1,
                 nanos::get);
         RunningCall<EmptyRequest> running = RunningCall.of(
-                new RunningCall.Context(gate, headers, new Statuses(gate), queuedBytes),
+                new RunningCall.Context(gate, headers, new Statuses(gate), memory),
                 call, new Client());
         running.start();
         return running;
@@ -297,6 +360,17 @@ class RunningCallTest extends ServerTest {
         }
 
         @Override
+        public ChunkEncoder beginChunks(Message response) {
+            sent.add(response);
+            return new ChunkEncoder.Binary(response);
+        }
+
+        @Override
+        public void write(byte[] chunk) {
+            written += chunk.length;
+        }
+
+        @Override
         public void close(Status last) {
             status = last;
         }
@@ -329,6 +403,11 @@ class RunningCallTest extends ServerTest {
         @Override
         public void hold(long bytes) {
             held += bytes;
+        }
+
+        @Override
+        public void noteRejection(Limit limit, String detail) {
+            rejections.add(limit);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
+import dev.roster.server.kv.ReadBudget;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
@@ -69,6 +70,11 @@ public sealed interface Call<Q extends Message> {
 
         /** Defines a call with one response, whose request decides what kind of operation it is. */
         public Call<Q> unary(Function<Q, Operation> operation, Handler<Q> handler) {
+            return budgeted(operation, (caller, request, _) -> handler.answer(caller, request));
+        }
+
+        /** Defines a call with one response, which waits for memory if it is large. */
+        public Call<Q> budgeted(Function<Q, Operation> operation, BudgetedHandler<Q> handler) {
             return new Unary<>(this, operation, handler);
         }
 
@@ -97,6 +103,14 @@ public sealed interface Call<Q extends Message> {
         CompletableFuture<Message> answer(Caller caller, Q request);
     }
 
+    /** A {@link Handler} that reserves memory for its response. */
+    @FunctionalInterface
+    interface BudgetedHandler<Q> {
+
+        /** Returns the future response. If that fails with what the budget has thrown, this is called again later. */
+        CompletableFuture<Message> answer(Caller caller, Q request, ReadBudget budget);
+    }
+
     /** Makes the responses of a download, which ends when it returns. */
     @FunctionalInterface
     interface Source<Q> {
@@ -111,7 +125,8 @@ public sealed interface Call<Q extends Message> {
     }
 
     /** One request, one response. */
-    record Unary<Q extends Message>(Signature<Q> signature, Function<Q, Operation> operation, Handler<Q> handler)
+    record Unary<Q extends Message>(Signature<Q> signature, Function<Q, Operation> operation,
+            BudgetedHandler<Q> handler)
             implements
                 Call<Q> {}
 

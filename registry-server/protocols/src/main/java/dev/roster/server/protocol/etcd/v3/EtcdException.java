@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import io.grpc.Status;
+import java.util.Objects;
 
 /** An error in etcd's own wording. Clients match errors by their exact text, so nothing may be added to it. */
 public final class EtcdException extends RuntimeException {
@@ -26,6 +27,10 @@ public final class EtcdException extends RuntimeException {
     /** Returns the error for a request that is invalid regardless of the store's state. */
     public static EtcdException invalid(String text) {
         return new EtcdException(Status.Code.INVALID_ARGUMENT, text);
+    }
+
+    boolean is(Status other) {
+        return code == other.getCode() && Objects.equals(getMessage(), other.getDescription());
     }
 
     /** Returns the status for the client. */

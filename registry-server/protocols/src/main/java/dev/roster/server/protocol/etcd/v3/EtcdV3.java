@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /** Makes the routes of etcd's port from calls: a method of gRPC for each, and its paths in the JSON gateway. */
@@ -27,14 +26,9 @@ public final class EtcdV3 {
         this.context = context;
     }
 
-    /**
-     * Returns the routes to all calls of some services.
-     *
-     * @param maxQueuedBytes maximum total size of large responses not yet handed to the port
-     */
-    public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, long maxQueuedBytes) {
-        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate),
-                new Semaphore(Math.clamp(maxQueuedBytes, 0, Integer.MAX_VALUE))));
+    /** Returns the routes to all calls of some services. */
+    public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, ResponseMemory memory) {
+        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate), memory));
         services.forEach(service -> service.calls().forEach(all::add));
         HttpHandler gateway = all::serve;
         return new Routes(Protocol.ETCD,

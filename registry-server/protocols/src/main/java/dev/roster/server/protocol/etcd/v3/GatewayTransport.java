@@ -97,11 +97,24 @@ final class GatewayTransport<Q extends Message> implements Transport {
     }
 
     @Override
+    public ChunkEncoder beginChunks(Message response) {
+        begin(200);
+        return new ChunkEncoder.Json(response);
+    }
+
+    @Override
+    public void write(byte[] chunk) {
+        exchange.write(chunk);
+    }
+
+    @Override
     public void close(Status status) {
         int code = JsonResponses.httpStatus(status).value();
         if (call instanceof Call.Unary) {
             if (!status.isOk()) {
                 exchange.respond(code, HEADERS, JsonResponses.wholeError(status));
+            } else if (begun) {
+                exchange.end();
             }
             return;
         }

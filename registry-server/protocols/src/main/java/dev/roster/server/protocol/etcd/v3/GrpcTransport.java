@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.roster.etcd.HeaderResponse;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.port.Connection;
+import dev.roster.server.protocol.port.GrpcChunks;
 import dev.roster.server.security.Credentials;
 import io.grpc.KnownLength;
 import io.grpc.Metadata;
@@ -18,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Carries a call by gRPC. The server has a direct executor, so it calls on the thread of the connection. */
@@ -54,6 +56,7 @@ final class GrpcTransport implements Transport {
     private final @Nullable Credentials credentials;
     private final boolean requiresLeader;
     private boolean begun;
+    private @Nullable GrpcChunks chunks;
 
     private GrpcTransport(ServerCall<byte[], Message> call, Metadata metadata) {
         this.call = call;
@@ -65,11 +68,10 @@ final class GrpcTransport implements Transport {
     /** Returns the method that serves a call. */
     static <Q extends Message> ServerMethodDefinition<byte[], Message> method(RunningCall.Context context,
             Call<Q> definition) {
-        MethodType type = switch (definition) {
-            case Call.Unary<Q> _ -> MethodType.UNARY;
-            case Call.Download<Q> _ -> MethodType.SERVER_STREAMING;
-            case Call.Streaming<Q> _ -> MethodType.BIDI_STREAMING;
-        };
+        // GrpcChunks needs a streaming method. On the wire, a stream of one response is a unary response.
+        MethodType type = definition instanceof Call.Streaming
+                ? MethodType.BIDI_STREAMING
+                : MethodType.SERVER_STREAMING;
         return ServerMethodDefinition.create(MethodDescriptor.newBuilder(REQUESTS, RESPONSES).setType(type)
                 .setFullMethodName(definition.signature().name()).build(), (call, metadata) -> {
                     RunningCall<Q> running = RunningCall.of(context, definition, new GrpcTransport(call, metadata));
@@ -100,7 +102,7 @@ final class GrpcTransport implements Transport {
 
     @Override
     public boolean isReady() {
-        return call.isReady();
+        return chunks == null ? call.isReady() : chunks.isReady();
     }
 
     @Override
@@ -115,6 +117,17 @@ final class GrpcTransport implements Transport {
             call.sendHeaders(new Metadata());
         }
         call.sendMessage(response);
+    }
+
+    @Override
+    public ChunkEncoder beginChunks(Message response) {
+        chunks = new GrpcChunks(call, response.getSerializedSize());
+        return new ChunkEncoder.Binary(response);
+    }
+
+    @Override
+    public void write(byte[] chunk) {
+        Objects.requireNonNull(chunks).write(chunk);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.http.HttpStatus;
@@ -65,9 +66,13 @@ final class JsonResponses {
         };
     }
 
+    static JsonGenerator generator(OutputStream output) {
+        return JSON.createGenerator(ObjectWriteContext.empty(), output);
+    }
+
     private static byte[] object(String end, Consumer<JsonGenerator> content) {
         ByteArrayBuilder bytes = new ByteArrayBuilder();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
+        try (JsonGenerator json = generator(bytes)) {
             json.writeStartObject();
             content.accept(json);
             json.writeEndObject().writeRaw(end);
@@ -79,7 +84,7 @@ final class JsonResponses {
         message.getAllFields().forEach((field, value) -> writeValue(json.writeName(field.getName()), field, value));
     }
 
-    private static void writeValue(JsonGenerator json, FieldDescriptor field, Object value) {
+    static void writeValue(JsonGenerator json, FieldDescriptor field, Object value) {
         switch (value) {
             case List<?> values -> {
                 json.writeStartArray();

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
+import dev.roster.server.protocol.Limit;
 import java.util.concurrent.Executor;
 
 /** The output of a {@link StreamHandler}. Threads other than the connection's may only call {@link #execute}. */
@@ -20,6 +21,9 @@ public interface Responses extends Executor {
 
     /** Takes back what was {@linkplain #hold held}. */
     void release(long bytes);
+
+    /** Logs and counts that a limit has rejected a request of the stream. */
+    void noteRejection(Limit limit, String detail);
 
     /** Ends the stream without an error. */
     void complete();

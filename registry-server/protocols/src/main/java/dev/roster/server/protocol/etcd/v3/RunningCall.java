@@ -3,11 +3,11 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 
 /**
  * A call from its first byte to its status, on any transport. Its state is confined to the connection's thread: other
@@ -18,13 +18,8 @@ import java.util.concurrent.Semaphore;
  */
 abstract sealed class RunningCall<Q extends Message> implements Executor permits RunningRequest, RunningStream {
 
-    /**
-     * What all calls share.
-     *
-     * @param queuedBytes budget for large responses queued for their connection's thread, where the port starts to
-     *     count them
-     */
-    record Context(CallPipeline gate, Headers headers, Statuses statuses, Semaphore queuedBytes) {}
+    /** What all calls share. */
+    record Context(CallPipeline gate, Headers headers, Statuses statuses, ResponseMemory memory) {}
 
     final Context context;
     final Transport transport;
@@ -93,7 +88,13 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
     }
 
     final void fail(Throwable failure) {
-        close(statusOf(ProblemTable.unwrap(failure)));
+        Throwable cause = ProblemTable.unwrap(failure);
+        Status status = statusOf(cause);
+        // The pipeline notes the limits that all protocols share.
+        if (cause instanceof EtcdException e && (e.is(Statuses.TOO_LARGE) || e.is(Statuses.TOO_MANY_OPERATIONS))) {
+            transport.peer().noteRejection(Limit.REQUEST_SIZE, String.valueOf(status.getDescription()));
+        }
+        close(status);
     }
 
     final void close(Status status) {

@@ -1,6 +1,8 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
+import dev.roster.server.kv.KeyLimits;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
@@ -21,9 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
 
-    /** Smaller responses are bounded well enough by the number of calls. */
-    private static final int LARGE_BYTES = 64 * 1024;
-
+    final ResponseMemory.Reservation reservation;
     private final Call.Signature<Q> signature;
     private @Nullable Q request;
     private @Nullable Future<?> lasting;
@@ -32,6 +32,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
     private RunningRequest(Context context, Call.Signature<Q> signature, Transport transport) {
         super(context, transport);
         this.signature = signature;
+        this.reservation = context.memory().new Reservation(transport.peer());
     }
 
     @Override
@@ -60,7 +61,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
 
     abstract void answer(Q received);
 
-    /** Runs the work through the call pipeline, and ends the call when its result has been used. */
+    /** Runs the work through the call pipeline, and hands its result to {@code use}, which has to end the call. */
     final <T> void pass(Operation operation, Q received, Function<Caller, CompletableFuture<T>> work, Consumer<T> use) {
         Function<Q, Credentials> inRequest = signature.credentials();
         CompletableFuture<T> outcome = context.gate().call(operation, transport.peer(),
@@ -71,34 +72,26 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
         lasting = operation.isLasting() ? outcome : null;
         boolean atOnce = outcome.isDone();
         var _ = outcome.whenComplete((result, failure) -> {
-            Runnable last = () -> {
-                if (failure == null) {
-                    use.accept(result);
-                    close(Status.OK);
-                } else {
-                    fail(failure);
-                }
-            };
+            Runnable last;
+            if (failure != null) {
+                last = () -> fail(failure);
+            } else if (result instanceof Message response && !reservation.keep(response.getSerializedSize())) {
+                last = this::dropResponse;
+            } else {
+                last = () -> use.accept(result);
+            }
             if (atOnce) {
                 run(last);
             } else {
-                queue(last, result instanceof Message response ? response.getSerializedSize() : 0);
+                execute(last);
             }
         });
     }
 
-    /** Bounds large responses: one read barrier may complete a thousand ranges, faster than connections send them. */
-    private void queue(Runnable last, int bytes) {
-        if (bytes < LARGE_BYTES) {
-            execute(last);
-        } else if (context.queuedBytes().tryAcquire(bytes)) {
-            handOver(() -> {
-                context.queuedBytes().release(bytes);
-                run(last);
-            });
-        } else {
-            execute(() -> close(writes ? Statuses.ANSWER_DROPPED : Statuses.BUSY));
-        }
+    private void dropResponse() {
+        transport.peer().noteRejection(Limit.MEMORY,
+                signature.name() + ": too many large responses are unread (roster.protocol.max-memory)");
+        close(writes ? Statuses.ANSWER_DROPPED : Statuses.BUSY);
     }
 
     @Override
@@ -112,6 +105,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
 
     @Override
     void onEnd() {
+        reservation.release();
         if (lasting != null) {
             lasting.cancel(false);
         }
@@ -121,6 +115,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
     static final class Unary<Q extends Message> extends RunningRequest<Q> {
 
         private final Call.Unary<Q> call;
+        private @Nullable ChunkedResponse chunked;
 
         Unary(Context context, Call.Unary<Q> call, Transport transport) {
             super(context, call.signature(), transport);
@@ -129,8 +124,39 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
 
         @Override
         void answer(Q received) {
-            pass(call.operation().apply(received), received, caller -> call.handler().answer(caller, received),
-                    transport::send);
+            Operation operation = call.operation().apply(received);
+            // Lasting work is cancelled through the very future that its handler has returned.
+            pass(operation, received, caller -> operation.isLasting()
+                    ? call.handler().answer(caller, received, KeyLimits::checkAnswer)
+                    : reservation.run(caller, budget -> call.handler().answer(caller, received, budget)),
+                    this::respond);
+        }
+
+        private void respond(Message response) {
+            if (response.getSerializedSize() < ChunkEncoder.CHUNK_BYTES) {
+                transport.send(response);
+                close(Status.OK);
+            } else {
+                chunked = new ChunkedResponse(this, response, reservation::blocksOthers);
+                chunked.proceed();
+            }
+        }
+
+        @Override
+        void onReady() {
+            if (chunked != null) {
+                chunked.proceed();
+            }
+        }
+
+        @Override
+        void onEnd() {
+            super.onEnd();
+            if (chunked != null) {
+                chunked.stop();
+                // The transport keeps this call until its client has read the status, which may be never.
+                chunked = null;
+            }
         }
     }
 
@@ -156,7 +182,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
             pass(call.operation(), received, caller -> {
                 call.source().send(caller, received, this::sendAndWait);
                 return CompletableFuture.completedFuture(true);
-            }, _ -> {});
+            }, _ -> close(Status.OK));
         }
 
         private void sendAndWait(Message response) {

@@ -2,6 +2,7 @@ package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
 import dev.roster.server.problem.ProblemTable;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import io.grpc.Status;
@@ -155,6 +156,11 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
     public void hold(long bytes) {
         heldBytes += bytes;
         transport.peer().hold(bytes);
+    }
+
+    @Override
+    public void noteRejection(Limit limit, String detail) {
+        transport.peer().noteRejection(limit, detail);
     }
 
     @Override

@@ -29,6 +29,11 @@ interface Transport {
 
     void send(Message response);
 
+    /** Begins the only response of a call, whose chunks are to be {@linkplain #write written} while it is ready. */
+    ChunkEncoder beginChunks(Message response);
+
+    void write(byte[] chunk);
+
     /** Ends the call. Nothing is sent after it. */
     void close(Status status);
 }

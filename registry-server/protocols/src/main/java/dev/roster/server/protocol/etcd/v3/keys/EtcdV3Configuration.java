@@ -12,10 +12,12 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.EtcdV3;
 import dev.roster.server.protocol.etcd.v3.Headers;
+import dev.roster.server.protocol.etcd.v3.ResponseMemory;
 import dev.roster.server.protocol.etcd.v3.Statuses;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Routes;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -58,7 +60,7 @@ class EtcdV3Configuration {
     }
 
     @Bean
-    Routes etcdV3Routes(Headers headers, List<EtcdService> services, SharedSettings shared) {
-        return EtcdV3.routes(gate, headers, services, shared.memoryBytes());
+    Routes etcdV3Routes(Headers headers, List<EtcdService> services, SharedSettings shared, MeterRegistry meters) {
+        return EtcdV3.routes(gate, headers, services, new ResponseMemory(shared.memoryBytes(), meters));
     }
 }

@@ -8,6 +8,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyException.TooManyWatchesException;
 import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.kv.KeyWatch;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Responses;
 import dev.roster.server.protocol.etcd.v3.Statuses;
@@ -139,7 +140,10 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
             } else {
                 new Watcher(range, request).announce();
             }
-        } catch (ForbiddenException | InvalidArgumentException | TooManyWatchesException e) {
+        } catch (ForbiddenException | InvalidArgumentException e) {
+            refuse(WatchResponses.reason(statuses.apply(e)));
+        } catch (TooManyWatchesException e) {
+            responses.noteRejection(Limit.WATCHES, "etcd watch: " + e.getMessage());
             refuse(WatchResponses.reason(statuses.apply(e)));
         }
     }
@@ -236,10 +240,11 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
         private void tell(List<KeyWatch.Change> changes, long reached) {
             long bytes = form.bytesOf(changes);
             if (bytes > KeyLimits.MAX_ANSWER_BYTES) {
+                String reason = "the events of one revision have " + bytes + " bytes, expected at most "
+                        + KeyLimits.MAX_ANSWER_BYTES;
+                responses.noteRejection(Limit.RESPONSE_SIZE, "etcd watch: " + reason);
                 // Reported as a compaction, so that clients reread the keys; after an error they would just retry.
-                cancel(headers.at(0), reached + 1,
-                        "roster: the events of one revision have " + bytes + " bytes, expected at most "
-                                + KeyLimits.MAX_ANSWER_BYTES + "; read the keys again and watch from there");
+                cancel(headers.at(0), reached + 1, "roster: " + reason + "; read the keys again and watch from there");
                 return;
             }
             if (bytes > 0) {

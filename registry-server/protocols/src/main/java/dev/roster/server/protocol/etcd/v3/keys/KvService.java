@@ -10,6 +10,7 @@ import dev.roster.etcd.ResponseHeader;
 import dev.roster.etcd.TxnRequest;
 import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.Keys;
+import dev.roster.server.kv.ReadBudget;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.Operation;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The service {@code etcdserverpb.KV}: ranges, puts, deletions, transactions and compaction. */
 public final class KvService implements EtcdService {
+    private static final Operation RANGE = Operation.read("kv.range");
     private static final Operation DELETE_KEY = Operation.write("kv.delete", "key.delete");
     private static final Operation DELETE_RANGE = Operation.audited("kv.delete", "key.delete-range");
     private static final Operation READING_TXN = Operation.read("kv.txn");
@@ -58,7 +60,7 @@ public final class KvService implements EtcdService {
     public List<Call<?>> calls() {
         return List.of(
                 Call.named("etcdserverpb.KV/Range", RangeRequest.getDefaultInstance()).at("kv/range")
-                        .unary(Operation.read("kv.range"), this::range),
+                        .budgeted(_ -> RANGE, this::range),
                 Call.named("etcdserverpb.KV/Put", PutRequest.getDefaultInstance()).at("kv/put")
                         .about(request -> KeyMessages.target(request.getKey()))
                         .unary(Operation.write("kv.put", "key.put"), this::put),
@@ -67,15 +69,15 @@ public final class KvService implements EtcdService {
                         .unary(request -> request.getRangeEnd().isEmpty() ? DELETE_KEY : DELETE_RANGE, this::delete),
                 Call.named("etcdserverpb.KV/Txn", TxnRequest.getDefaultInstance()).at("kv/txn")
                         .about(request -> widestWrite(request).map(KvService::targetOf).orElse(Map.of()))
-                        .unary(KvService::operationOf, this::txn),
+                        .budgeted(KvService::operationOf, this::txn),
                 Call.named("etcdserverpb.KV/Compact", CompactionRequest.getDefaultInstance()).at("kv/compaction")
                         .about(request -> Map.of("revision", Long.toString(request.getRevision())))
                         .unary(Operation.audited("kv.compact", "key.compact"), this::compact));
     }
 
-    private CompletableFuture<Message> range(Caller caller, RangeRequest request) {
+    private CompletableFuture<Message> range(Caller caller, RangeRequest request, ReadBudget budget) {
         QueryKeys asked = KvRequests.query(request);
-        return keys.range(caller, tree, asked.query(), asked.at(), !request.getSerializable())
+        return keys.range(caller, tree, asked.query(), asked.at(), !request.getSerializable(), budget)
                 .thenApply(found -> KvResponses.range(headers.at(found.revision().value()), found.keys()));
     }
 
@@ -102,12 +104,12 @@ public final class KvService implements EtcdService {
                 .thenApply(result -> KvResponses.delete(headerOf(result), (KeysDeleted) result.results().getFirst()));
     }
 
-    private CompletableFuture<Message> txn(Caller caller, TxnRequest request) {
+    private CompletableFuture<Message> txn(Caller caller, TxnRequest request, ReadBudget budget) {
         Txn txn = KvRequests.txn(request);
         List<RequestOp> leaves = KvRequests.leaves(request).toList();
         boolean serializable = !leaves.isEmpty()
                 && leaves.stream().allMatch(step -> step.getRequestRange().getSerializable());
-        return keys.commit(caller, tree, txn, !serializable)
+        return keys.commit(caller, tree, txn, !serializable, budget)
                 .thenApply(result -> KvResponses.txn(headerOf(result), result));
     }
 

@@ -12,6 +12,7 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.kv.KeyWatches;
 import dev.roster.server.kv.Tree;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
@@ -168,6 +169,7 @@ class EtcdWatchStreamTest {
 
         assertThat(told()).singleElement().asString()
                 .startsWith("#0 @0 canceled from 35 roster: the events of one revision have");
+        assertThat(client.rejections).containsExactly(Limit.RESPONSE_SIZE);
         assertThat(client.heldBytes).isZero();
     }
 

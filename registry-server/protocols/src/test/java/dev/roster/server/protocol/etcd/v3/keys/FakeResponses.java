@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.etcd.v3.keys;
 
 import com.google.protobuf.Message;
+import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.etcd.v3.Responses;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Queue;
 
 /** A client that reads when the test says so, on a connection whose tasks run when the test looks. */
 final class FakeResponses implements Responses {
+    final List<Limit> rejections = new ArrayList<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final List<Message> sent = new ArrayList<>();
 
@@ -47,6 +49,11 @@ final class FakeResponses implements Responses {
     @Override
     public void hold(long bytes) {
         heldBytes += bytes;
+    }
+
+    @Override
+    public void noteRejection(Limit limit, String detail) {
+        rejections.add(limit);
     }
 
     @Override
