@@ -126,7 +126,8 @@ class ForeignStateConfiguration {
 
     @Bean
     DiscoveryRoots discoveryRoots() {
-        return new DiscoveryRoots(new NamespaceName(zookeeper.namespace()), zookeeper.discoveryRoots());
+        return new DiscoveryRoots(new NamespaceName(zookeeper.namespace()), zookeeper.discoveryRoots(),
+                zookeeper.dubboRoots());
     }
 
     @Bean

@@ -6,6 +6,7 @@ import dev.roster.server.inventory.AgentInventory;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.inventory.ProtocolInventory;
 import dev.roster.server.inventory.ProtocolInventory.Listener;
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.settings.ProtocolProperties;
@@ -20,6 +21,11 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({ProtocolClients.class, AgentInventory.class})
 class InventoryConfiguration {
+
+    @Bean
+    ProtocolReaders protocolReaders(ProtocolClients clients, Peers peers) {
+        return new ProtocolReaders(clients.reads(), peers);
+    }
 
     @Bean
     ProtocolInventory protocolInventory(Peers peers, ClusterView cluster, ProtocolClients clients,

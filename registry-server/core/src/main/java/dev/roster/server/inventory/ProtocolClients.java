@@ -22,10 +22,17 @@ public final class ProtocolClients {
     private static final long SWEEP_MILLIS = 10_000;
 
     private final InstantSource clock;
+    private final ProtocolReads reads;
     private final Map<String, Table> tables = new ConcurrentHashMap<>();
 
     public ProtocolClients(InstantSource clock) {
         this.clock = clock;
+        this.reads = new ProtocolReads(clock);
+    }
+
+    /** Returns what these clients read. */
+    public ProtocolReads reads() {
+        return reads;
     }
 
     /** A user at an address; the user is null if the calls were not authenticated. */

@@ -6,6 +6,7 @@ import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceKey;
@@ -44,11 +45,14 @@ record Announcement(String path) {
     }
 
     /**
-     * Reads the JSON of Curator's discovery, and the metadata that Spring Cloud Zookeeper has in its payload.
+     * Reads Dubbo's URL, or the JSON of Curator's discovery, and the metadata that Spring Cloud Zookeeper has in its payload.
      *
      * @throws InvalidArgumentException if the data is something else
      */
     Registration read(Value data) {
+        if (DubboProvider.isAt(path)) {
+            return new DubboProvider(path).read(this::origin);
+        }
         JsonNode json = parse(data);
         String address = json.path("address").asString("");
         if (address.isEmpty()) {
@@ -67,7 +71,11 @@ record Announcement(String path) {
                 null,
                 status(json, metadata),
                 declared.traits(metadata.get("zone"), null, metadata.get("version"), Traits.DEFAULT_WEIGHT),
-                List.of(), declared.origin(PROTOCOL, Map.of(ZNODE, path), Set.of()));
+                List.of(), origin(declared));
+    }
+
+    private Origin origin(ForeignRegistration declared) {
+        return declared.origin(PROTOCOL, Map.of(ZNODE, path), Set.of());
     }
 
     private static InstanceStatus status(JsonNode json, Map<String, String> metadata) {
@@ -90,11 +98,12 @@ record Announcement(String path) {
     }
 
     private String service() {
-        int end = path.lastIndexOf('/');
-        return path.substring(path.lastIndexOf('/', end - 1) + 1, end);
+        return DubboProvider.isAt(path)
+                ? new DubboProvider(path).service()
+                : DiscoveryRoots.name(DiscoveryRoots.parent(path));
     }
 
     private String id() {
-        return path.substring(path.lastIndexOf('/') + 1);
+        return DubboProvider.isAt(path) ? new DubboProvider(path).id() : DiscoveryRoots.name(path);
     }
 }

@@ -1,4 +1,4 @@
-/** Mirrors the services that ZooKeeper clients announce through Curator's discovery into the registry. */
+/** Mirrors the services that ZooKeeper clients announce through Curator's discovery or Dubbo into the registry. */
 @NullMarked
 package dev.roster.server.curator;
 

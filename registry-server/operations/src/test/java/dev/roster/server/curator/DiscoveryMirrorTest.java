@@ -54,7 +54,8 @@ class DiscoveryMirrorTest {
 
     private static final NamespaceName SHOP = new NamespaceName("shop");
     private static final Caller ADMIN = new Caller("admin", Role.ADMIN, Caller.Means.TOKEN, "127.0.0.1", null);
-    private static final DiscoveryRoots ROOTS = new DiscoveryRoots(SHOP, List.of("/services", "/shop/services"));
+    private static final DiscoveryRoots ROOTS = new DiscoveryRoots(SHOP, List.of("/services", "/shop/services"),
+            List.of("/dubbo"));
     private static final String PATH = "/services/orders/a";
     private static final InstanceKey KEY = new Announcement(PATH).key(SHOP);
     private static final String PLAIN = """
@@ -180,10 +181,12 @@ class DiscoveryMirrorTest {
                 .forEach(this::create);
         assertThat(mirrored()).containsExactly("orders/a 10.0.0.1:80 UP", "till/b 10.0.0.1:80 UP");
 
-        mirror = new DiscoveryMirror(store, znodes, new DiscoveryRoots(SHOP, List.of()), catalog, Runnable::run,
+        mirror = new DiscoveryMirror(store, znodes, new DiscoveryRoots(SHOP, List.of(), List.of()), catalog,
+                Runnable::run,
                 meters);
         assertThat(mirrored()).isEmpty();
-        assertThatThrownBy(() -> new DiscoveryRoots(SHOP, List.of("services"))).hasMessageContaining("discovery-roots");
+        assertThatThrownBy(() -> new DiscoveryRoots(SHOP, List.of("services"), List.of()))
+                .hasMessageContaining("discovery-roots");
     }
 
     private List<String> mirrored() {

@@ -5,6 +5,7 @@ import dev.roster.server.admission.Call.Kind;
 import dev.roster.server.admission.Call.Quota;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.inventory.ProtocolClients;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -104,6 +105,11 @@ public final class CallPipeline {
      */
     public ProtocolClients.Client noteClient(@Nullable String user, String address) {
         return parts.clients().noteCall(protocol.label(), user, address);
+    }
+
+    /** Returns the recorder of the services and items that a caller reads. */
+    public ProtocolReads.Recorder reads(Caller caller) {
+        return parts.clients().reads().by(protocol.label(), caller);
     }
 
     public boolean isStopping() {

@@ -101,6 +101,7 @@ public final class ConfigEnvironments {
         private final SequencedMap<String, ConfigFiles> byLabel;
         private final long revision;
         private final Map<ItemKey, SpringDocuments> opened = new HashMap<>();
+        private final Map<ItemKey, Long> served = new HashMap<>();
         private int decrypted;
 
         private Reading(EnvironmentQuery query, SequencedMap<String, ConfigFiles> byLabel, long revision) {
@@ -117,6 +118,7 @@ public final class ConfigEnvironments {
             byLabel.forEach((label, files) -> {
                 for (Taken taken : files.search(query, label)) {
                     Release release = files.release(taken.path());
+                    served.put(release.item(), release.entry().version());
                     sources.add(new Source(name(taken, label), values(files, release, taken)));
                     state.add(release.item() + " " + release.entry().version() + " " + taken.number());
                 }
@@ -132,6 +134,11 @@ public final class ConfigEnvironments {
                     .flatMap(label -> label.getValue().findResource(query, label.getKey(), path)
                             .map(release -> plain(label.getValue(), release).content()).stream())
                     .findFirst();
+        }
+
+        /** Returns the versions of the items whose content was read so far. */
+        public Map<ItemKey, Long> served() {
+            return Map.copyOf(served);
         }
 
         /** Returns the dependencies of everything read so far. */
@@ -176,6 +183,7 @@ public final class ConfigEnvironments {
         }
 
         private Release plain(ConfigFiles files, Release release) {
+            served.put(release.item(), release.entry().version());
             if (SecretText.hasToken(release.content())) {
                 files.requireSecrets(release);
             }

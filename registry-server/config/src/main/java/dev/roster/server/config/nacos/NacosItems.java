@@ -148,6 +148,14 @@ public final class NacosItems {
             return secrets.show(release, SecretForm.PLAIN).content();
         }
 
+        public Caller caller() {
+            return caller;
+        }
+
+        public GrayClient client() {
+            return client;
+        }
+
         public boolean showsSecrets() {
             return caller.readsSecrets(namespace);
         }

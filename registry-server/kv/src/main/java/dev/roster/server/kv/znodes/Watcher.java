@@ -1,10 +1,12 @@
 package dev.roster.server.kv.znodes;
 
+import dev.roster.server.kv.Tree;
 import dev.roster.server.kv.znodes.ZnodeException.Reason;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The watches of one connection. Each is set at exactly the view that is returned with it. Thread-safe. */
 public final class Watcher {
@@ -105,6 +107,15 @@ public final class Watcher {
             if (remove) {
                 found.forEach(watch -> watches.remove(this, watch));
             }
+        }
+    }
+
+    /** Returns whether the client has a watch at this path that would report a new child to it. */
+    public boolean watchesChildren(Access access, String path) {
+        synchronized (watches) {
+            return Stream.of(Mode.CHILDREN, Mode.PERSISTENT, Mode.RECURSIVE)
+                    .anyMatch(mode -> set.contains(new Watches.Watch(mode, path)))
+                    && access.isGranted(znodes.tree(), Tree.READ, path);
         }
     }
 

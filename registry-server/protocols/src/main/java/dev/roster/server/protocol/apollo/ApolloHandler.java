@@ -8,6 +8,7 @@ import dev.roster.server.config.apollo.ApolloConfigs.Config;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.transfer.PropertiesText;
 import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -153,14 +154,17 @@ public final class ApolloHandler implements HttpHandler {
         Config config = configs.find(client, namespace, request.gray()).orElseThrow(() -> notFound(
                 "No item in " + gate.namespace() + " stands for the namespace " + namespace + " of " + client.app()));
         if (form.equals("configs") && config.releaseKey().equals(request.get("releaseKey"))) {
+            noteVersions(request, client, config, true);
             return CompletableFuture.completedFuture(Responses.NOT_MODIFIED);
         }
         boolean light = config.releases().stream()
                 .allMatch(release -> release.content().length() <= MAX_LIGHT_CHARACTERS);
         try {
-            return CompletableFuture.completedFuture(light
+            Response response = light
                     ? write(client, config, form)
-                    : heavy.call(CallerQuota.holder(client.caller()), () -> write(client, config, form)));
+                    : heavy.call(CallerQuota.holder(client.caller()), () -> write(client, config, form));
+            noteVersions(request, client, config, false);
+            return CompletableFuture.completedFuture(response);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("the member stops"));
@@ -168,6 +172,12 @@ public final class ApolloHandler implements HttpHandler {
             // The pipeline maps every failure to a problem.
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private void noteVersions(Request request, ApolloClient client, Config config, boolean reported) {
+        ProtocolReads.Recorder reads = gate.reads(client.caller()).declaring(client.app(), request.gray().address());
+        config.releases().forEach(release -> reads.read(release.item().place(),
+                new ProtocolReads.Version(release.entry().version(), reported, "")));
     }
 
     private Response write(ApolloClient client, Config config, String form) {

@@ -2,6 +2,7 @@ package dev.roster.server.protocol.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -16,6 +17,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Role;
 import java.net.URLDecoder;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ConfigServerHandler implements HttpHandler {
 
     private static final int MAX_SECRET_BYTES = 64 * 1024;
+    /** These clients fetch only when they start or are refreshed. */
+    private static final Duration LISTED = Duration.ofDays(1);
+
     private static final Operation ENCRYPT = Operation.read("encrypt").needs(Role.EDITOR).blocking();
     private static final Operation KEY_STATUS = Operation.read("encrypt.status");
     private static final Operation HEALTH = Operation.read("health").open();
@@ -88,10 +93,19 @@ public final class ConfigServerHandler implements HttpHandler {
             default -> {
                 ConfigRequest request = ConfigRequest.of(exchange.path(), decoded("query", exchange::query),
                         header(exchange, "Accept"));
-                call(exchange, request.form().operation(), caller -> answers.get(caller, request),
+                call(exchange, request.form().operation(),
+                        caller -> delivered(caller, request, answers.get(caller, request)),
                         answer -> send(exchange, request, answer));
             }
         }
+    }
+
+    private Answer delivered(Caller caller, ConfigRequest request, Answer answer) {
+        ProtocolReads.Recorder reads = gate.reads(caller).declaring(String.join(",", request.query().applications()),
+                null);
+        answer.served().forEach(
+                (item, version) -> reads.read(item.place(), new ProtocolReads.Version(version, false, ""), LISTED));
+        return answer;
     }
 
     private void post(HttpExchange exchange) {

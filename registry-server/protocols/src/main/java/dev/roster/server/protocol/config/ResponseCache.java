@@ -3,6 +3,7 @@ package dev.roster.server.protocol.config;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.admission.CallerQuota;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.ConfigEnvironments.Basis;
 import dev.roster.server.config.effective.ConfigEnvironments.Reading;
@@ -54,11 +55,17 @@ public final class ResponseCache {
         private final byte[] body;
         private final @Nullable String tag;
         private final Basis basis;
+        private final Map<ItemKey, Long> served;
 
-        private Answer(byte[] body, Basis basis) {
+        private Answer(byte[] body, Basis basis, Map<ItemKey, Long> served) {
+            this.served = served;
             this.body = body;
             this.tag = basis.showsSecrets() ? null : '"' + DigestUtils.md5DigestAsHex(body) + '"';
             this.basis = basis;
+        }
+
+        Map<ItemKey, Long> served() {
+            return served;
         }
 
         byte[] body() {
@@ -141,7 +148,7 @@ public final class ResponseCache {
                         + request.label()
                         + ". Let a namespace follow that branch, or name one in roster.protocol.config.labels")));
         byte[] body = new AnswerWriter(request, reading).write();
-        Answer answer = new Answer(body, reading.basis());
+        Answer answer = new Answer(body, reading.basis(), reading.served());
         kept.put(request, answer);
         made.increment();
         return answer;

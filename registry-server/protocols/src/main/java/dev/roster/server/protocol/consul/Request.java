@@ -110,7 +110,7 @@ public final class Request {
         return text("index").isEmpty() || text("index").equals("-1") ? 0 : unsigned("index");
     }
 
-    boolean mayWait() {
+    public boolean mayWait() {
         return index() != 0 || !text("hash").isEmpty();
     }
 

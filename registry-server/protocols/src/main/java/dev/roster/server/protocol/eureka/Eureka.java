@@ -32,6 +32,7 @@ public final class Eureka implements HttpHandler {
     private final InstantSource clock;
     private final Registrar registrar;
     private final Reads reads;
+    private final RegistryIndex index;
 
     /** By the shape of the path, then by method. */
     private final Map<String, Map<String, Call>> calls = new HashMap<>();
@@ -48,6 +49,7 @@ public final class Eureka implements HttpHandler {
         LongSupplier nanos = meters.config().clock()::monotonicTime;
         this.gate = gate;
         this.clock = clock;
+        this.index = index;
         this.registrar = new Registrar(gate.namespace(), catalog, index);
         this.reads = new Reads(gate.namespace(), new ResponseCache(index, lanes, nanos), new Pollers(nanos),
                 () -> cluster.state().isReady(), meters);
@@ -80,8 +82,17 @@ public final class Eureka implements HttpHandler {
 
     private void read(String shape, String name, Function<Request, RegistryQuery> question) {
         add("GET", shape,
-                new Call(Operation.read(name), (caller, request) -> reads.answer(caller, question.apply(request),
-                        Document.Format.accepted(request.exchange().header("Accept")))));
+                new Call(Operation.read(name),
+                        (caller, request) -> reads.answer(caller, noted(caller, question.apply(request)),
+                                Document.Format.accepted(request.exchange().header("Accept")))));
+    }
+
+    private RegistryQuery noted(Caller caller, RegistryQuery query) {
+        if (query instanceof RegistryQuery.App || query instanceof RegistryQuery.Vip) {
+            var _ = index.current(caller).thenAccept(
+                    seen -> query.dependencies(seen).forEach(service -> gate.reads(caller).read(service.place())));
+        }
+        return query;
     }
 
     private void write(String method, String shape, Operation operation, BiFunction<Caller, Request, Reply> work) {

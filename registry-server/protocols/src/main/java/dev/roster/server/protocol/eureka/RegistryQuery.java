@@ -1,6 +1,9 @@
 package dev.roster.server.protocol.eureka;
 
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A read of the registry. Equal queries share a response. */
@@ -9,6 +12,18 @@ sealed interface RegistryQuery {
     /** Returns a revision that changes whenever the response may. */
     default long changedAt(RegistrySnapshot snapshot) {
         return snapshot.changedAt();
+    }
+
+    /** Returns the services that the client asks for by name. Fetching all of them shows no dependency on any. */
+    default Stream<ServiceKey> dependencies(RegistrySnapshot snapshot) {
+        return switch (this) {
+            case App app -> snapshot.named(app.name).stream().map(IndexedService::key);
+            case Vip vip -> Stream.concat(new App(vip.name).dependencies(snapshot),
+                    snapshot.withAlias(EurekaInstance.PROTOCOL, EurekaInstance.alias(vip.name)).stream()
+                            .map(instance -> instance.key().service()))
+                    .distinct();
+            default -> Stream.empty();
+        };
     }
 
     /** The whole registry. */

@@ -62,6 +62,11 @@ public final class Request {
         return source.clientIp.isEmpty() ? peer().address() : source.clientIp;
     }
 
+    /** Returns the application name that a client has sent, empty for the placeholder of Java's client. */
+    public static String application(String sent) {
+        return sent.equals("unknown") ? "" : sent;
+    }
+
     public Peer peer() {
         return source.peer;
     }

@@ -49,6 +49,7 @@ final class Client {
     private final ZooKeeperEdge edge;
     private final Sessions sessions;
     private final Peer peer;
+    private final ServiceWatches services;
     private final RequestSequencer conversation;
     private Ticket ticket = NO_TICKET;
     private Duration timeout = Duration.ZERO;
@@ -65,6 +66,7 @@ final class Client {
         this.edge = edge;
         this.sessions = edge.znodes().sessions();
         this.peer = peer;
+        this.services = new ServiceWatches(edge);
         this.conversation = conversation;
     }
 
@@ -226,6 +228,16 @@ final class Client {
         return held().watcher;
     }
 
+    void watchChanged(Access access, String path) {
+        if (held != null) {
+            services.update(held.watcher, access, path);
+        }
+    }
+
+    void lookedUp(Access access, String path) {
+        services.lookedUp(access, path);
+    }
+
     private Held held() {
         if (held == null) {
             throw new ZnodeException(Reason.NO_AUTH);
@@ -253,6 +265,7 @@ final class Client {
     private Optional<Session> release() {
         Optional<Held> released = Optional.ofNullable(held);
         held = null;
+        services.close();
         released.ifPresent(one -> one.watcher.close());
         return released.map(Held::session);
     }

@@ -240,6 +240,9 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         while (!ended && !events.isEmpty() && events.element().zxid() <= upToZxid) {
             ZnodeEvent event = events.remove();
             peer.release(EVENT_BYTES + event.weight());
+            if (caller != null) {
+                client.watchChanged(client.access(caller), event.path());
+            }
             if (caller != null && edge.znodes().maySee(client.access(caller), event)) {
                 connection.send(Output.event(event).toBytes());
             }

@@ -71,8 +71,26 @@ record Requests(Znodes znodes, Client client, Executor thread) {
             case GET_DATA -> Mode.DATA;
             default -> Mode.CHILDREN;
         };
-        return new Request(read.type,
-                access -> answer(read, read.watches ? client.watcher().watch(access, mode, read.path) : view(access)));
+        return new Request(read.type, access -> {
+            if (read.watches) {
+                return answer(read, watch(access, mode, read.path));
+            }
+            CompletableFuture<Reply> reply = answer(read, view(access));
+            return read.type != OpCode.GET_CHILDREN && read.type != OpCode.GET_CHILDREN2
+                    ? reply
+                    : reply.thenApply(children -> {
+                        if (children.code() == Reply.OK) {
+                            client.lookedUp(access, read.path);
+                        }
+                        return children;
+                    });
+        });
+    }
+
+    private ZnodeView watch(Access access, Mode mode, String path) {
+        ZnodeView view = client.watcher().watch(access, mode, path);
+        client.watchChanged(access, path);
+        return view;
     }
 
     /** Requires a session: without one, nothing shows that this member is connected to the others. */
@@ -159,7 +177,7 @@ record Requests(Znodes znodes, Client client, Executor thread) {
             default -> throw new ZnodeException(Reason.BAD_ARGUMENTS);
         };
         return new Request(OpCode.ADD_WATCH, access -> Reply
-                .of(client.watcher().watch(access, mode, path).zxid(), out -> out.int32(Reply.OK)).now());
+                .of(watch(access, mode, path).zxid(), out -> out.int32(Reply.OK)).now());
     }
 
     private Request checkWatches(OpCode type, String path, int watcherType) {
@@ -171,8 +189,9 @@ record Requests(Znodes znodes, Client client, Executor thread) {
             case 5 -> Set.of(Mode.RECURSIVE);
             default -> throw new ZnodeException(Reason.BAD_ARGUMENTS);
         };
-        return new Request(type, _ -> {
+        return new Request(type, access -> {
             client.watcher().check(modes, path, type == OpCode.REMOVE_WATCHES);
+            client.watchChanged(access, path);
             return Reply.bare(znodes.advance(), Reply.OK).now();
         });
     }
@@ -185,6 +204,7 @@ record Requests(Znodes znodes, Client client, Executor thread) {
                 .forEach(mode -> paths.put(mode, in.list(in::text)));
         return new Request(type, access -> {
             paths.forEach((mode, some) -> some.forEach(path -> client.watcher().restore(access, mode, path, seen)));
+            paths.values().forEach(some -> some.forEach(path -> client.watchChanged(access, path)));
             return Reply.EMPTY.now();
         });
     }

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.curator.DiscoveryRoots;
 import dev.roster.server.kv.znodes.Znodes;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -15,8 +16,9 @@ import org.springframework.context.annotation.Configuration;
 class ZooKeeperConfiguration {
 
     @Bean
-    Routes zooKeeperRoutes(CallPipelines gates, Znodes znodes, ClusterView cluster, ZooKeeperProperties properties) {
-        return new ZooKeeperEdge(gates.of(Protocol.ZOOKEEPER), znodes, cluster, properties.minSessionTimeout(),
+    Routes zooKeeperRoutes(CallPipelines gates, Znodes znodes, DiscoveryRoots roots, ClusterView cluster,
+            ZooKeeperProperties properties) {
+        return new ZooKeeperEdge(gates.of(Protocol.ZOOKEEPER), znodes, roots, cluster, properties.minSessionTimeout(),
                 properties.maxSessionTimeout(),
                 System::nanoTime).routes();
     }

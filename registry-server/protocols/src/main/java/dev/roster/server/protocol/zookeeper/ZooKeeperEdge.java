@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.curator.DiscoveryRoots;
 import dev.roster.server.kv.znodes.Znodes;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
@@ -16,7 +17,8 @@ import java.util.function.LongSupplier;
  * @param maxTimeout longest one
  * @param nanos a clock that never jumps
  */
-public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, ClusterView cluster, Duration minTimeout,
+public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, DiscoveryRoots roots, ClusterView cluster,
+        Duration minTimeout,
         Duration maxTimeout,
         LongSupplier nanos) {
 

@@ -18,13 +18,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxSessionTimeout Longest timeout of a session; a client that asks for more gets this.
  * @param containerCheckInterval How often empty containers, and znodes whose time to live is over, are deleted.
  * @param discoveryRoots Paths below which Curator's discovery registers the services that the registry is to show.
+ * @param dubboRoots Paths below which Dubbo registers the interfaces that the registry is to show.
  */
 @ConfigurationPropertiesSource
 public record ZooKeeperProperties(@DefaultValue("2181") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace, @DefaultValue("4s") Duration minSessionTimeout,
         @DefaultValue("40s") Duration maxSessionTimeout,
         @DefaultValue("1m") Duration containerCheckInterval,
-        @DefaultValue("/services") List<String> discoveryRoots) implements PortProperties {
+        @DefaultValue("/services") List<String> discoveryRoots,
+        @DefaultValue("/dubbo") List<String> dubboRoots) implements PortProperties {
 
     public ZooKeeperProperties {
         var _ = new NamespaceName(namespace);
@@ -39,5 +41,6 @@ public record ZooKeeperProperties(@DefaultValue("2181") @Min(0) @Max(65535) int 
                     "container-check-interval is " + containerCheckInterval + ", expected at least 100ms");
         }
         discoveryRoots = List.copyOf(discoveryRoots);
+        dubboRoots = List.copyOf(dubboRoots);
     }
 }

@@ -8,6 +8,7 @@ import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.protocol.consul.catalog.ConsulCatalog;
 import dev.roster.server.protocol.port.Exchanges;
 import dev.roster.server.registry.index.RegistryIndex;
@@ -16,6 +17,8 @@ import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -43,7 +46,10 @@ class ConsistentReadsTest {
                 () -> new ClusterState(null, "a", null, 1, 0, List.of(), 1, true), Runnable::run, new Random(0));
         RegistryIndex index = new RegistryIndex(store, NamespaceName.DEFAULT, () -> true, Runnable::run, () -> 0);
         var settings = new ConsulCatalog.Settings(NamespaceName.DEFAULT, "dc1", false, Duration.ZERO, false);
-        return new ConsulCatalog(settings, index, null, new SimpleMeterRegistry()).endpoints(queries, null).stream()
+        return new ConsulCatalog(settings, index, null, new SimpleMeterRegistry())
+                .endpoints(queries, null,
+                        caller -> new ProtocolReads(InstantSource.fixed(Instant.EPOCH)).by("consul", caller))
+                .stream()
                 .filter(endpoint -> endpoint.path().equals("/v1/catalog/services")).findFirst().orElseThrow();
     }
 }

@@ -1,15 +1,18 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndex;
+import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Assembles the endpoints for Consul's services. */
@@ -38,9 +41,10 @@ public final class ConsulCatalog {
     }
 
     /** Returns the endpoints of agent, catalog and health. */
-    public List<Endpoint> endpoints(Queries queries, InstanceHealth health) {
+    public List<Endpoint> endpoints(Queries queries, InstanceHealth health,
+            Function<Caller, ProtocolReads.Recorder> reads) {
         Agents agents = new Agents(settings.sharedAgent(), troubles);
-        Lookups lookups = new Lookups(settings.namespace(), index, queries);
+        Lookups lookups = new Lookups(settings.namespace(), index, queries, reads);
         CheckReader checks = new CheckReader(settings.deregisterAfter(), settings.unverifiedTls());
         return Stream.of(new AgentWrites(registrar, health, agents, checks, troubles).endpoints(),
                 new AgentReads(lookups, agents, settings.datacenter()).endpoints(),

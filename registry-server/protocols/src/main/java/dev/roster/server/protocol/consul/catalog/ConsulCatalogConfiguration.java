@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.protocol.consul.Queries;
@@ -36,8 +37,9 @@ class ConsulCatalogConfiguration {
     }
 
     @Bean
-    Routes consulCatalogRoutes(Router router, ConsulCatalog catalog, Queries queries, InstanceHealth health) {
-        return router.routes(catalog.endpoints(queries, health));
+    Routes consulCatalogRoutes(Router router, ConsulCatalog catalog, Queries queries, InstanceHealth health,
+            CallPipelines gates) {
+        return router.routes(catalog.endpoints(queries, health, gates.of(Protocol.CONSUL)::reads));
     }
 
     @Bean

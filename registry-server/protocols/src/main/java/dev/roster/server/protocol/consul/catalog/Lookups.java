@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Queries;
@@ -8,6 +9,9 @@ import dev.roster.server.protocol.consul.Queries.Reading;
 import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.filter.Filter;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AccessScope;
@@ -34,6 +38,10 @@ final class Lookups {
     private static final Set<String> OPEN = Set.of("catalog/services", "catalog/service/", "catalog/nodes",
             "health/checks/", "agent/services");
 
+    /** The reads by which clients discover a service. Spring's client asks {@code health/checks} about itself. */
+    private static final Set<String> DISCOVERY = Set.of("health/service/", "catalog/service/");
+
+    private final Function<Caller, ProtocolReads.Recorder> reads;
     private final NamespaceName namespace;
     private final RegistryIndex index;
     private final Queries queries;
@@ -62,7 +70,9 @@ final class Lookups {
         }
     }
 
-    Lookups(NamespaceName namespace, RegistryIndex index, Queries queries) {
+    Lookups(NamespaceName namespace, RegistryIndex index, Queries queries,
+            Function<Caller, ProtocolReads.Recorder> reads) {
+        this.reads = reads;
         this.namespace = namespace;
         this.index = index;
         this.queries = queries;
@@ -77,7 +87,11 @@ final class Lookups {
             if (!open || Stream.of("index", "hash", "filter").anyMatch(request::has)) {
                 caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
             }
-            return answer(caller, request, lookup);
+            CompletableFuture<Response> response = answer(caller, request, lookup);
+            if (DISCOVERY.contains(path)) {
+                noteSubscriber(caller, request, response);
+            }
+            return response;
         });
     }
 
@@ -98,6 +112,25 @@ final class Lookups {
         return caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)
                 ? queries.answer(request, read, change)
                 : queries.answerLocally(request, read, change);
+    }
+
+    private void noteSubscriber(Caller caller, Request request, CompletableFuture<Response> response) {
+        String name = request.requireRest("Missing service name");
+        var _ = index.current(caller).thenAccept(seen -> {
+            AccessScope service = seen.find(name).map(IndexedService::key)
+                    .orElseGet(() -> new ServiceKey(namespace, ForeignNames.service(name))).place();
+            if (caller.may(Role.READER, service)) {
+                ProtocolReads.Recorder recorder = reads.apply(caller);
+                recorder.read(service);
+                if (request.mayWait()) {
+                    ProtocolReads.Watch watch = recorder.watch(service);
+                    var _ = response.whenComplete((_, _) -> {
+                        recorder.read(service);
+                        watch.close();
+                    });
+                }
+            }
+        });
     }
 
     private Response inTurn(Supplier<Response> reply) {

@@ -8,6 +8,7 @@ import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Calls;
@@ -42,8 +43,8 @@ public final class ConfigCalls implements Calls {
      * @param readers runs tasks that may block: one at a time for each call or pattern
      */
     public ConfigCalls(NacosItems items, NacosPublisher publisher, ItemSignals signals, FairCpuExecutor heavy,
-            Executor readers, MeterRegistry meters) {
-        this.configs = new Configs(items, publisher, heavy, readers, meters);
+            Executor readers, MeterRegistry meters, CallPipeline gate) {
+        this.configs = new Configs(items, publisher, heavy, readers, meters, gate);
         this.signals = signals;
         this.readers = readers;
     }
@@ -76,7 +77,7 @@ public final class ConfigCalls implements Calls {
         NacosName name = Configs.name(request.fields());
         return configs.read(caller, request, Configs.client(request, request.connection().labels()),
                 reading -> configs.answer(reading,
-                        reading.find(name).orElseThrow(
+                        reading.find(name).map(found -> configs.delivered(reading, found)).orElseThrow(
                                 () -> new NacosError(ProblemKind.CONFIG_NOT_FOUND, NOT_FOUND, Configs.NOT_FOUND))));
     }
 

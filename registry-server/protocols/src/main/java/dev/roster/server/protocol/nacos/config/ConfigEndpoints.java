@@ -105,7 +105,7 @@ final class ConfigEndpoints {
             BiFunction<Reading, Document, Response> form) {
         NacosName name = Configs.name(request.fields());
         return read(caller, request, Configs.client(request, Map.of()),
-                reading -> form.apply(reading, get(reading, name)));
+                reading -> form.apply(reading, configs.delivered(reading, get(reading, name))));
     }
 
     /** Management reads return the current version, even during a gray release. */

@@ -16,6 +16,8 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.inventory.ProtocolReads;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
@@ -72,6 +74,7 @@ final class Configs {
     private final FairCpuExecutor heavy;
     private final Executor readers;
     private final Counter withheld;
+    private final CallPipeline gate;
     private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
             .build();
 
@@ -83,7 +86,9 @@ final class Configs {
 
     private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
 
-    Configs(NacosItems items, NacosPublisher publisher, FairCpuExecutor heavy, Executor readers, MeterRegistry meters) {
+    Configs(NacosItems items, NacosPublisher publisher, FairCpuExecutor heavy, Executor readers, MeterRegistry meters,
+            CallPipeline gate) {
+        this.gate = gate;
         this.items = items;
         this.publisher = publisher;
         this.heavy = heavy;
@@ -147,9 +152,31 @@ final class Configs {
     /** Returns the names whose md5 differs from the client's. Omits those it cannot read, or it would retry forever. */
     List<NacosName> changed(Reading reading, Map<NacosName, String> known) {
         return known.keySet().stream()
-                .filter(name -> unlessWithheld(() -> reading.find(name).map(found -> md5(reading, found)).orElse(""))
+                .filter(name -> unlessWithheld(() -> reading.find(name)
+                        .map(found -> compared(reading, found, known.getOrDefault(name, ""))).orElse(""))
                         .filter(md5 -> !md5.equals(known.get(name))).isPresent())
                 .toList();
+    }
+
+    /** Records which content a listener reports to have, and returns the md5 of the one that it should have. */
+    private String compared(Reading reading, Document document, String reported) {
+        String md5 = md5(reading, document);
+        note(reading, document,
+                new ProtocolReads.Version(md5.equals(reported) ? document.entry().version() : 0, true, reported));
+        return md5;
+    }
+
+    /** Records that a document is sent to a client, and returns it. */
+    Document delivered(Reading reading, Document document) {
+        note(reading, document, new ProtocolReads.Version(document.entry().version(), false, md5(reading, document)));
+        return document;
+    }
+
+    private void note(Reading reading, Document document, ProtocolReads.Version version) {
+        GrayClient client = reading.client();
+        gate.reads(reading.caller())
+                .declaring(Request.application(client.labels().getOrDefault("AppName", "")), client.address())
+                .read(document.item().place(), version);
     }
 
     /** Reads one of many items; a denial must not fail the response for the others. */

@@ -5,6 +5,7 @@ import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
@@ -20,9 +21,9 @@ class NacosConfigConfiguration {
 
     @Bean
     Calls nacosConfigCalls(NacosItems items, ConfigReleases releases, ItemSignals signals,
-            FairCpuExecutor heavy, MeterRegistry meters) {
+            FairCpuExecutor heavy, MeterRegistry meters, CallPipelines gates) {
         ThreadFactory readers = Thread.ofVirtual().name("nacos-config").factory();
         return new ConfigCalls(items, new NacosPublisher(releases, items), signals, heavy,
-                task -> readers.newThread(task).start(), meters);
+                task -> readers.newThread(task).start(), meters, gates.of(Protocol.NACOS));
     }
 }

@@ -4,9 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.Namespaces;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.registry.RegisteredInstance;
@@ -44,6 +46,7 @@ public final class Lookups {
 
     private final RegistryIndexes indexes;
     private final Namespaces namespaces;
+    private final CallPipeline gate;
 
     /** By identity: the index keeps the same object until the instance changes. */
     private final Cache<RegisteredInstance, SerializedString> written = Caffeine.newBuilder().weakKeys()
@@ -54,9 +57,15 @@ public final class Lookups {
     /** Some of the names of a group's services, and how many it has. */
     record Page(int count, List<String> names) {}
 
-    public Lookups(RegistryIndexes indexes, Namespaces namespaces) {
+    public Lookups(RegistryIndexes indexes, Namespaces namespaces, CallPipeline gate) {
+        this.gate = gate;
         this.indexes = indexes;
         this.namespaces = namespaces;
+    }
+
+    ProtocolReads.Recorder reads(Caller caller, Request request) {
+        return gate.reads(caller).declaring(Request.application(request.fields().text("app", request.header("app"))),
+                null);
     }
 
     RegistryIndex index(Caller caller, NamespaceName namespace) {

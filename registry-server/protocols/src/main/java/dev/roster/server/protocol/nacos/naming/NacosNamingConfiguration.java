@@ -33,8 +33,8 @@ class NacosNamingConfiguration {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
     @Bean
-    Lookups nacosLookups(RegistryIndexes indexes, Namespaces namespaces) {
-        return new Lookups(indexes, namespaces);
+    Lookups nacosLookups(RegistryIndexes indexes, Namespaces namespaces, CallPipelines gates) {
+        return new Lookups(indexes, namespaces, gates.of(Protocol.NACOS));
     }
 
     @Bean

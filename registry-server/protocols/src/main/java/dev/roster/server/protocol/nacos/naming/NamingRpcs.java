@@ -115,6 +115,7 @@ public final class NamingRpcs implements Calls {
 
     private CompletableFuture<ObjectNode> query(Caller caller, Request request) {
         Query query = Query.read(caller, request);
+        lookups.reads(caller, request).read(query.key().place());
         return lookups.current(caller, request).thenApply(snapshot -> answer(query, snapshot));
     }
 
@@ -125,7 +126,7 @@ public final class NamingRpcs implements Calls {
                     connection -> new Subscriber(connection, lookups));
             if (request.fields().flag("subscribe", false)) {
                 request.connection().bind(caller, request);
-                subscriber.subscribe(caller, query, snapshot);
+                subscriber.subscribe(caller, query, snapshot, lookups.reads(caller, request));
             } else {
                 subscriber.unsubscribe(query);
             }

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.nacos.naming;
 
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -33,7 +34,7 @@ final class Subscriber {
     private final Lookups lookups;
     private final Map<Query, Entry> entries = new HashMap<>();
 
-    private record Entry(Subscription subscription, List<Future<?>> repeats) {}
+    private record Entry(Subscription subscription, ProtocolReads.Watch listed, List<Future<?>> repeats) {}
 
     Subscriber(ClientConnection connection, Lookups lookups) {
         this.connection = connection;
@@ -41,7 +42,7 @@ final class Subscriber {
         connection.onEnd(_ -> List.copyOf(entries.keySet()).forEach(this::unsubscribe));
     }
 
-    void subscribe(Caller caller, Query query, RegistrySnapshot seen) {
+    void subscribe(Caller caller, Query query, RegistrySnapshot seen, ProtocolReads.Recorder reads) {
         unsubscribe(query);
         if (!connection.isOpen()) {
             return;
@@ -54,7 +55,7 @@ final class Subscriber {
         ScheduledExecutorService thread = connection.peer().executor();
         Runnable push = () -> push(query, () -> index.recent(caller));
         Subscription subscription = new Subscription(index, caller, query.key(), thread, _ -> push.run());
-        entries.put(query, new Entry(subscription,
+        entries.put(query, new Entry(subscription, reads.watch(query.key().place()),
                 REPEATS.stream().<Future<?>>map(after -> thread.schedule(push, after.toMillis(), TimeUnit.MILLISECONDS))
                         .toList()));
         connection.peer().hold(query.bytes());
@@ -65,6 +66,7 @@ final class Subscriber {
         Entry entry = entries.remove(query);
         if (entry != null) {
             entry.subscription.end();
+            entry.listed.close();
             entry.repeats.forEach(repeat -> repeat.cancel(false));
             connection.withdraw(query);
             connection.peer().release(query.bytes());
