@@ -4212,6 +4212,39 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/forecast:
+    put:
+      operationId: reportForecast
+      tags: [configuration]
+      summary: Report what a change of each property would do in an application
+      description: |
+        The editor shows it beside changed lines. A forecast expires: repeat it every five minutes. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/application'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ForecastRequest'}
+            example:
+              groups:
+                - {state: in_effect, names: [orders.limit, 'logging.level.*']}
+                - {state: needs_restart, detail: a running pool keeps its URL, names: [spring.datasource.url]}
+      responses:
+        '204':
+          description: It is stored
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/namespaces/{namespace}/config-reports/{client}:
     put:
       operationId: reportConfigDelivery
@@ -9287,7 +9320,7 @@ components:
         reason: {type: string, description: Why it is deprecated}
     ConfigCheck:
       type: object
-      required: [publishable, findings, hints, overrides, uncertainLines]
+      required: [publishable, findings, hints, overrides, uncertainLines, forecasts]
       properties:
         publishable: {type: boolean, description: Whether it would be taken}
         findings: {type: array, items: {$ref: '#/components/schemas/ConfigFinding'}}
@@ -9295,6 +9328,28 @@ components:
         comparison: {$ref: '#/components/schemas/ConfigComparison'}
         overrides: {type: array, items: {$ref: '#/components/schemas/ConfigOverride'}}
         uncertainLines: {type: array, description: Changed lines that depend on a document which was not evaluated for every reader, items: {type: integer, format: int32}}
+        forecasts: {type: array, items: {$ref: '#/components/schemas/PropertyForecast'}}
+    PropertyForecast:
+      type: object
+      description: The state that an application which reads the item expects for a changed property
+      required: [name, application, state]
+      properties:
+        name: {type: string}
+        application: {type: string}
+        state: {$ref: '#/components/schemas/PropertyState'}
+        detail: {type: string}
+    ForecastRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        groups: {type: array, description: 'At most 5,000 names and 250,000 characters in all', items: {$ref: '#/components/schemas/ForecastGroup'}}
+    ForecastGroup:
+      type: object
+      required: [state, names]
+      properties:
+        state: {$ref: '#/components/schemas/PropertyState'}
+        detail: {type: string, maxLength: 500, description: The reason. Never the value}
+        names: {type: array, description: 'A name that ends in `.*` stands for all properties below it', items: {type: string}}
     ConfigHint:
       type: object
       description: What Spring applications take otherwise than it looks; it can be published all the same

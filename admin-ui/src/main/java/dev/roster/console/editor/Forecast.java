@@ -5,12 +5,14 @@ import dev.roster.api.config.ConfigDifference;
 import dev.roster.api.config.ConfigOverride;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
+import dev.roster.api.config.PropertyForecast;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PropertyState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts what changing a property does in the item's clients. The evidence is what each client reported after the
- * property's last change, and the items that override it. Without evidence the effect is unknown.
+ * property's last change, else its application's forecast, and the items that override it.
+ * Without evidence the effect is unknown.
  */
 final class Forecast {
     /** The suffix of a later document in a comparison, and list indexes: clients report a list as a whole. */
@@ -54,7 +57,12 @@ final class Forecast {
         }
     }
 
-    private record Evidence(Kind kind, @Nullable String reason) {}
+    /** @param forecast whether it is expected, as opposed to observed */
+    private record Evidence(Kind kind, @Nullable String reason, boolean forecast) {
+        Evidence(Kind kind, @Nullable String reason) {
+            this(kind, reason, false);
+        }
+    }
 
     Forecast(ItemClients clients, ConfigCheck check, Phrases phrases) {
         this.clients = clients;
@@ -83,9 +91,17 @@ final class Forecast {
         String identity = identity(difference.name());
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         Map<Kind, Set<String>> reasons = new EnumMap<>(Kind.class);
+        Set<Kind> expected = EnumSet.noneOf(Kind.class);
+        Map<String, PropertyForecast> forecasts = new HashMap<>();
+        check.forecasts().stream().filter(one -> one.name().equals(difference.name()))
+                .forEach(one -> forecasts.put(one.application(), one));
         for (int i = 0; i < reports.size(); i++) {
-            Evidence evidence = evidence(clients.named().get(i), reports.get(i).get(identity), ofProperty,
-                    difference.to());
+            ItemClient client = clients.named().get(i);
+            Evidence evidence = evidence(client, reports.get(i).get(identity), forecasts.get(client.application()),
+                    ofProperty, difference.to());
+            if (evidence.forecast && (evidence.kind == Kind.LIVE || evidence.kind == Kind.RESTART)) {
+                expected.add(evidence.kind);
+            }
             counts.merge(evidence.kind, 1, Integer::sum);
             if (evidence.reason != null) {
                 reasons.computeIfAbsent(evidence.kind, _ -> new LinkedHashSet<>()).add(evidence.reason);
@@ -97,8 +113,9 @@ final class Forecast {
         List<String> sentences = new ArrayList<>();
         counts.forEach((kind, count) -> {
             List<String> some = reasons.getOrDefault(kind, Set.of()).stream().limit(MAX_REASONS).toList();
-            sentences.add(phrases.message("effect." + kind + ".clients", count,
-                    some.isEmpty() ? "" : phrases.message("effect.reasons", String.join("; ", some))));
+            sentences
+                    .add(phrases.message("effect." + kind + (expected.contains(kind) ? ".expected" : ".clients"), count,
+                            some.isEmpty() ? "" : phrases.message("effect.reasons", String.join("; ", some))));
         });
         Kind kind = Collections.min(counts.keySet());
         return new Effect(kind, label(kind, counts, total), String.join(" ", sentences));
@@ -116,8 +133,8 @@ final class Forecast {
     }
 
     /** @param to the new value, null if the property is removed */
-    private Evidence evidence(ItemClient client, @Nullable PropertyReport report, List<ConfigOverride> ofProperty,
-            @Nullable PropertyOrigin to) {
+    private Evidence evidence(ItemClient client, @Nullable PropertyReport report, @Nullable PropertyForecast forecast,
+            List<ConfigOverride> ofProperty, @Nullable PropertyOrigin to) {
         for (ConfigOverride override : ofProperty) {
             if (override.application().equals(client.application()) && override.profiles().equals(client.profiles())) {
                 String item = override.byItem();
@@ -127,21 +144,40 @@ final class Forecast {
                                 Objects.requireNonNullElse(override.byLine(), 1)));
             }
         }
+        if (forecast != null && (report == null ? listsAllOverrides(client) : isNoEvidence(report))) {
+            return evidence(forecast.state(), forecast.detail(), to, true);
+        }
         if (report == null) {
             return new Evidence(Kind.UNKNOWN,
                     phrases.message(client.properties() == null ? "effect.no-states" : "effect.no-report"));
         }
-        if (report.state() == PropertyState.IN_EFFECT && (to == null || check.uncertainLines().contains(to.line()))) {
+        return evidence(report.state(), report.detail(), to, false);
+    }
+
+    /** The list of a client may be cut, after the most urgent states. */
+    private static boolean listsAllOverrides(ItemClient client) {
+        List<PropertyReport> listed = client.properties();
+        return listed != null && (Objects.equals(client.propertyCount(), listed.size())
+                || listed.stream().anyMatch(one -> one.state().compareTo(PropertyState.OVERRIDDEN) > 0));
+    }
+
+    private static boolean isNoEvidence(PropertyReport report) {
+        return report.state() == PropertyState.REJECTED
+                || (report.state() == PropertyState.IN_EFFECT && report.detail() != null);
+    }
+
+    private Evidence evidence(PropertyState state, @Nullable String detail, @Nullable PropertyOrigin to,
+            boolean forecast) {
+        if (state == PropertyState.IN_EFFECT && (to == null || check.uncertainLines().contains(to.line()))) {
             return new Evidence(Kind.UNKNOWN, phrases.message(to == null ? "effect.removed" : "effect.not-evaluated"));
         }
-        String detail = report.detail();
-        return new Evidence(switch (report.state()) {
+        return new Evidence(switch (state) {
             case NEEDS_RESTART -> Kind.RESTART;
             case OVERRIDDEN -> Kind.OVERRIDDEN;
             case NOT_USED -> Kind.UNUSED;
             // With a detail, it is in effect only because it has its startup value again.
             case IN_EFFECT -> detail == null ? Kind.LIVE : Kind.UNKNOWN;
             case REJECTED, UNKNOWN -> Kind.UNKNOWN;
-        }, detail != null && detail.startsWith(BY_ITEM) ? phrases.message("effect.by-other-item") : detail);
+        }, detail != null && detail.startsWith(BY_ITEM) ? phrases.message("effect.by-other-item") : detail, forecast);
     }
 }

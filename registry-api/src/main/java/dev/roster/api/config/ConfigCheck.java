@@ -14,20 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the changed properties that applications which read the item would not get
  * @param uncertainLines the lines of changed properties for which it is not known whether every such application gets them,
  *     because their document, or a later one that sets them, could not be evaluated
+ * @param forecasts what the applications that read the item expect the changes to do
  */
 public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
-        @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines) {
+        @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
+        List<PropertyForecast> forecasts) {
     public ConfigCheck {
         findings = List.copyOf(findings);
         hints = hints == null ? List.of() : List.copyOf(hints);
         overrides = overrides == null ? List.of() : List.copyOf(overrides);
         uncertainLines = uncertainLines == null ? List.of() : List.copyOf(uncertainLines);
+        forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
     }
 
     /** Creates one without overrides. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
             @Nullable ConfigComparison comparison) {
-        this(publishable, findings, hints, comparison, List.of(), List.of());
+        this(publishable, findings, hints, comparison, List.of(), List.of(), List.of());
     }
 
     /** Makes one without hints. */

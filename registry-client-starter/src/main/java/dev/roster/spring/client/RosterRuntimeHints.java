@@ -62,6 +62,8 @@ import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.EmergencyPublication;
 import dev.roster.api.config.EnvironmentSpecific;
 import dev.roster.api.config.EnvironmentSpecificRequest;
+import dev.roster.api.config.ForecastGroup;
+import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitRemark;
@@ -97,6 +99,7 @@ import dev.roster.api.config.PropertyCatalog;
 import dev.roster.api.config.PropertyDeprecation;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditsRequest;
+import dev.roster.api.config.PropertyForecast;
 import dev.roster.api.config.PropertyHistory;
 import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PropertyOrigin;
@@ -259,7 +262,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ClientStates.class, GrayWarning.class,
             ItemClient.class, ItemClients.class, AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
-            PublishRequest.class,
+            ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,
             PublishRules.class, PublishRulesRequest.class, PublishedConfig.class, PublishedDraft.class,
             ReviewRequest.class, RollbackRequest.class,

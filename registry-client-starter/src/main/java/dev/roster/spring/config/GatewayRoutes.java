@@ -33,10 +33,8 @@ final class GatewayRoutes implements LiveProperties, ApplicationListener<Refresh
 
     @Override
     public List<Effect> apply(Set<String> changed) {
-        List<String> names = changed.stream().filter(name -> LISTS.stream().anyMatch(list -> isIn(list, name)))
-                .toList();
-        String[] beans = context.getBeanNamesForType(GatewayProperties.class);
-        if (names.isEmpty() || beans.length != 1) {
+        List<Effect> effects = forecast(changed);
+        if (effects.isEmpty()) {
             return List.of();
         }
         RefreshRoutesResultEvent built = build();
@@ -44,20 +42,27 @@ final class GatewayRoutes implements LiveProperties, ApplicationListener<Refresh
         if (failure != null && (BindingProblems.find(failure, IllegalArgumentException.class) != null
                 || BindingProblems.find(failure, BindException.class) != null)) {
             throw new RosterConfigRejectedException(
-                    LISTS.stream().filter(list -> names.stream().anyMatch(name -> isIn(list, name)))
+                    LISTS.stream().filter(list -> changed.stream().anyMatch(name -> isIn(list, name)))
                             .map(list -> new Problem(list, null, "expected valid predicates and filters, see the log"))
                             .toList(),
                     new IllegalArgumentException(failure));
         }
-        String doubt = null;
-        if (built == null || failure != null) {
-            doubt = "the gateway has not built the routes yet";
-        } else if (!context.getBean(GatewayProperties.class).isFailOnRouteDefinitionError()) {
-            doubt = "the gateway skips routes that it cannot build";
-        }
-        PropertyState state = doubt == null ? PropertyState.IN_EFFECT : PropertyState.UNKNOWN;
-        String reason = doubt;
-        return names.stream().map(name -> new Effect(name, beans[0], state, reason)).toList();
+        return built != null && failure == null
+                ? effects
+                : effects.stream().map(effect -> new Effect(effect.property(), effect.bean(), PropertyState.UNKNOWN,
+                        "the gateway has not built the routes yet")).toList();
+    }
+
+    @Override
+    public List<Effect> forecast(Set<String> properties) {
+        String[] beans = context.getBeanNamesForType(GatewayProperties.class);
+        return properties.stream()
+                .filter(name -> beans.length == 1 && LISTS.stream().anyMatch(list -> isIn(list, name)))
+                .map(name -> context.getBean(GatewayProperties.class).isFailOnRouteDefinitionError()
+                        ? new Effect(name, beans[0], PropertyState.IN_EFFECT, null)
+                        : new Effect(name, beans[0], PropertyState.UNKNOWN,
+                                "the gateway skips routes that it cannot build"))
+                .toList();
     }
 
     private static boolean isIn(String list, String name) {

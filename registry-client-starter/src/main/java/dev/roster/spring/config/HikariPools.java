@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -110,13 +111,22 @@ final class HikariPools implements LiveProperties, BeanPostProcessor, PriorityOr
 
     @Override
     public List<Effect> apply(Set<String> changed) {
+        return effects(pool -> prepare(pool, changed));
+    }
+
+    @Override
+    public List<Effect> forecast(Set<String> properties) {
+        return effects(pool -> pool.forecast(properties));
+    }
+
+    private List<Effect> effects(Function<LivePool, List<Effect>> ofPool) {
         // The list has Hikari's class by default, because a rebind would close the pool. A bean's name is the user's wish.
         Set<String> excluded = StringUtils.commaDelimitedListToSet(
                 context.getEnvironment().getProperty("spring.cloud.refresh.never-refreshable"));
         List<Effect> effects = new ArrayList<>();
         pools.forEach((name, pool) -> {
             if (!excluded.contains(name)) {
-                effects.addAll(prepare(pool, changed));
+                effects.addAll(ofPool.apply(pool));
             }
         });
         return effects;

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,8 @@ final class LivePool {
     private static final Outcome SET_ELSEWHERE = new Outcome(PropertyState.UNKNOWN,
             "not applied, since the pool did not get this setting from its properties");
 
+    private static final Outcome KEEPS_URL = new Outcome(PropertyState.NEEDS_RESTART,
+            "a running pool keeps its URL and driver");
     private static final Duration HOUSEKEEPING = Duration
             .ofMillis(Long.getLong("com.zaxxer.hikari.housekeeping.periodMs", 30_000));
 
@@ -100,6 +103,25 @@ final class LivePool {
         return effects;
     }
 
+    /** Returns what a change of each property would do. Hikari logs warnings when it validates, so that is left out. */
+    List<Effect> forecast(Set<String> names) {
+        List<Effect> effects = new ArrayList<>();
+        Set<String> own = names.stream().filter(one -> !pool.isClosed() && properties.concern(Set.of(one)))
+                .collect(Collectors.toSet());
+        for (HikariSetting setting : HikariSetting.values()) {
+            // A pool that was built from a HikariConfig has replaced the -1 of a size that is not set.
+            boolean fromProperties = setting.of(configuredAtCreation) == setting.of(created)
+                    || setting.of(configuredAtCreation) == -1;
+            add(effects, properties.ofPool(own, setting.property()),
+                    fromProperties ? outcome(setting, pool, pool) : SET_ELSEWHERE);
+        }
+        addLogin(own, Objects.requireNonNullElse(obstacle(configured), IN_EFFECT), effects);
+        add(effects, properties.ofConnection(own, "url"), KEEPS_URL);
+        add(effects, properties.ofPool(own, "jdbc-url"), KEEPS_URL);
+        add(effects, properties.ofConnection(own, "driver-class-name"), KEEPS_URL);
+        return effects;
+    }
+
     /** Returns the effects of a version that the pool does not get. */
     List<Effect> unchanged(Set<String> changed, String reason) {
         return changed.stream().filter(property -> properties.concern(Set.of(property)))
@@ -139,13 +161,17 @@ final class LivePool {
         if (outcome == null) {
             outcome = switches ? tryLogin(wanted.getCredentials(), changed) : IN_EFFECT;
         }
+        addLogin(changed, outcome, effects);
+        return switches;
+    }
+
+    private void addLogin(Set<String> changed, Outcome outcome, List<Effect> effects) {
         for (String property : List.of("username", "password")) {
             add(effects, properties.ofPool(changed, property), outcome);
             add(effects, properties.ofConnection(changed, property), properties.isSetOnPool(environment, property)
                     ? new Outcome(PropertyState.NOT_USED, properties.poolPrefix() + "." + property + " is used instead")
                     : outcome);
         }
-        return switches;
     }
 
     /** Returns why the running pool cannot use the wanted credentials; null if it can. */
@@ -190,13 +216,12 @@ final class LivePool {
     }
 
     private void addUrlAndDriver(Set<String> changed, HikariConfig wanted, List<Effect> effects) {
-        Outcome restart = new Outcome(PropertyState.NEEDS_RESTART, "a running pool keeps its URL and driver");
         if (!Objects.equals(wanted.getJdbcUrl(), configuredAtCreation.getJdbcUrl())) {
-            add(effects, properties.ofConnection(changed, "url"), restart);
-            add(effects, properties.ofPool(changed, "jdbc-url"), restart);
+            add(effects, properties.ofConnection(changed, "url"), KEEPS_URL);
+            add(effects, properties.ofPool(changed, "jdbc-url"), KEEPS_URL);
         }
         if (!properties.connection(Binder.get(environment), "driver-class-name").equals(driverAtCreation)) {
-            add(effects, properties.ofConnection(changed, "driver-class-name"), restart);
+            add(effects, properties.ofConnection(changed, "driver-class-name"), KEEPS_URL);
         }
     }
 

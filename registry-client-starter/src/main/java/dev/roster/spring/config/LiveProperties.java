@@ -37,4 +37,9 @@ interface LiveProperties {
      * @param changed names of the properties whose value has changed
      */
     List<Effect> apply(Set<String> changed);
+
+    /** Returns what a valid new value of each property would do. It changes nothing. */
+    default List<Effect> forecast(Set<String> properties) {
+        return List.of();
+    }
 }

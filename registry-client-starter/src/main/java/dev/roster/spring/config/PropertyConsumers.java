@@ -5,9 +5,15 @@ import dev.roster.spring.config.LiveProperties.Effect;
 import dev.roster.spring.config.PropertyReads.Reader;
 import dev.roster.spring.config.PropertyReads.Way;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -31,7 +37,9 @@ final class PropertyConsumers {
     private final PropertyReads reads;
     private final List<DefinedBean> beans;
     private final List<PlaceholderUse> placeholders;
+    private final Map<String, Predicate<ConfigurationPropertyName>> references = new ConcurrentHashMap<>();
     private final ValueCopies copies;
+    private final Map<ConfigurationPropertyName, List<MethodCode>> methodsByProperty = new HashMap<>();
 
     /**
      * A property whose value has changed.
@@ -39,8 +47,10 @@ final class PropertyConsumers {
      * @param isSet whether any source still sets it
      * @param effects what the {@link LiveProperties} made of its last change
      * @param scopeRefreshed whether beans in {@code @RefreshScope} were created again since then
+     * @param forecast whether the change has not happened yet
      */
-    record Change(ConfigurationPropertyName name, boolean isSet, List<Effect> effects, boolean scopeRefreshed) {
+    record Change(ConfigurationPropertyName name, boolean isSet, List<Effect> effects, boolean scopeRefreshed,
+            boolean forecast) {
 
         boolean hasEffectOn(String bean) {
             return effects.stream().anyMatch(effect -> effect.bean().equals(bean));
@@ -55,11 +65,41 @@ final class PropertyConsumers {
         this.beans = DefinedBean.allOf(factory);
         this.placeholders = beans.stream().flatMap(bean -> PlaceholderUse.allOf(bean).stream()).toList();
         this.copies = new ValueCopies(factory, beans);
+        copies.methods(method -> true)
+                .forEach(method -> method.propertyNames().stream().map(PropertyNames::of).distinct()
+                        .forEach(
+                                name -> methodsByProperty.computeIfAbsent(name, key -> new ArrayList<>()).add(method)));
     }
 
-    /** Returns whether an annotation names the property. */
-    boolean isInAnnotation(ConfigurationPropertyName property) {
-        return placeholders.stream().anyMatch(use -> PropertyNames.refersTo(use.text(), property));
+    /**
+     * Returns the use in the worst state, of a property and of those that refer to it.
+     *
+     * @param uses returns the uses of a name, given whether an annotation names one of them
+     */
+    PropertyUse worst(ConfigurationPropertyName property, PropertyLayers layers,
+            BiFunction<ConfigurationPropertyName, Boolean, Stream<PropertyUse>> uses) {
+        Set<ConfigurationPropertyName> names = layers.withReferrers(property);
+        boolean inAnnotation = names.stream().anyMatch(this::isInAnnotation);
+        return names.stream()
+                .flatMap(name -> uses.apply(name, inAnnotation).map(use -> name.equals(property) || use.detail() == null
+                        ? use
+                        : new PropertyUse(use.state(), use.holder(), "through " + name + ": " + use.detail())))
+                .min(Comparator.comparing(PropertyUse::state).thenComparing(use -> use.detail() == null))
+                .orElse(new PropertyUse(PropertyState.NOT_USED, null, null));
+    }
+
+    /** Returns the names in annotations and properties beans. Not the constants in code, which may be values. */
+    Stream<String> names() {
+        return Stream.concat(placeholders.stream().flatMap(use -> PropertyNames.placeholders(use.text())).sorted(),
+                beans.stream().flatMap(bean -> PropertyPath.namesOf(bean).stream()));
+    }
+
+    private boolean refersTo(PlaceholderUse use, ConfigurationPropertyName property) {
+        return references.computeIfAbsent(use.text(), PropertyNames::referencesOf).test(property);
+    }
+
+    private boolean isInAnnotation(ConfigurationPropertyName property) {
+        return placeholders.stream().anyMatch(use -> refersTo(use, property));
     }
 
     /**
@@ -131,7 +171,7 @@ final class PropertyConsumers {
             return List.of(PropertyUse.needsRestart(bean.name(), bean.label() + " keeps the old value"));
         } else {
             uses.add(own ? PropertyUse.IN_EFFECT : ofLibrary(bean, change));
-            if (!change.isSet() && uses.get(0).state() == PropertyState.IN_EFFECT) {
+            if (!change.isSet() && !change.forecast() && uses.get(0).state() == PropertyState.IN_EFFECT) {
                 uses.add(ofRemoval(bean, path));
             }
         }
@@ -207,7 +247,7 @@ final class PropertyConsumers {
 
     /** A placeholder that is not in canonical form finds only its own spelling. */
     private boolean finds(PlaceholderUse use, Change change) {
-        return PropertyNames.refersTo(use.text(), change.name())
+        return refersTo(use, change.name())
                 && (!change.isSet() || !PropertyNames.of(use.subject()).equals(change.name())
                         || context.getEnvironment().containsProperty(use.subject()));
     }
@@ -228,8 +268,11 @@ final class PropertyConsumers {
     /** Returns the use of a value that a bean gets when it is created. */
     private PropertyUse ofCreation(DefinedBean bean, String place, Change change) {
         if (bean.definition().isSingleton()) {
-            return factory.containsSingleton(bean.name())
-                    ? PropertyUse.needsRestart(bean.name(), place + " keeps the old value")
+            if (factory.containsSingleton(bean.name())) {
+                return PropertyUse.needsRestart(bean.name(), place + " keeps the old value");
+            }
+            return change.forecast()
+                    ? PropertyUse.unknown(place + " keeps its value once the lazy bean is created")
                     : PropertyUse.IN_EFFECT;
         }
         boolean renewed = bean.isRefreshScoped()
@@ -243,8 +286,7 @@ final class PropertyConsumers {
 
     private List<PropertyUse> ofReaders(ConfigurationPropertyName property, boolean inAnnotation) {
         List<PropertyUse> uses = new ArrayList<>();
-        List<MethodCode> methods = new ArrayList<>(copies.methods(method -> method.propertyNames().stream()
-                .anyMatch(name -> PropertyNames.of(name).equals(property))));
+        List<MethodCode> methods = new ArrayList<>(methodsByProperty.getOrDefault(property, List.of()));
         for (Reader reader : reads.readers(property)) {
             boolean own = copies.isOwn(reader.type());
             if (reader.way() == Way.PLACEHOLDER && inAnnotation && !own) {

@@ -127,6 +127,30 @@ final class PropertyHolders
         return latest;
     }
 
+    @Override
+    public List<Effect> forecast(Set<String> properties) {
+        List<Effect> effects = new ArrayList<>();
+        for (DefinedBean bean : held.isEmpty() ? List.<DefinedBean>of() : DefinedBean.allOf(beans)) {
+            Held entry = held.get(bean.name());
+            if (entry != null) {
+                properties.stream().filter(name -> PropertyPath.of(bean, PropertyNames.of(name)) != null)
+                        .forEach(name -> addEffects(entry, name, null, effects));
+            }
+        }
+        return effects;
+    }
+
+    /** @param value the new object; null for one that differs from all copies */
+    private static void addEffects(Held entry, String property, @Nullable Object value, List<Effect> effects) {
+        effects.add(new Effect(property, HOLDER_BEAN, PropertyState.IN_EFFECT, null));
+        entry.copies().forEach((bean, copy) -> {
+            if (!copy.equals(value)) {
+                effects.add(new Effect(property, bean, PropertyState.NEEDS_RESTART,
+                        "read RefreshableProperties while it was created"));
+            }
+        });
+    }
+
     private List<Effect> stage(Set<String> changed) {
         refreshed = true;
         Map<String, Object> values = new HashMap<>();
@@ -169,13 +193,7 @@ final class PropertyHolders
             boolean removed = before.containsKey(name) && !context.getEnvironment().containsProperty(property)
                     && !value.equals(accepted.get(entry.name()));
             if (removed || !isSame(bound.get(name), before.get(name))) {
-                effects.add(new Effect(property, HOLDER_BEAN, PropertyState.IN_EFFECT, null));
-                entry.copies().forEach((bean, copy) -> {
-                    if (!copy.equals(value)) {
-                        effects.add(new Effect(property, bean, PropertyState.NEEDS_RESTART,
-                                "read RefreshableProperties while it was created"));
-                    }
-                });
+                addEffects(entry, property, value, effects);
             }
         }
         return value;

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,7 +49,8 @@ final class PropertyLayers {
     /** A source, with its item if it is from Roster. */
     private record Layer(String name, ConfigurationPropertySource properties, @Nullable ItemName item) {}
 
-    private record Reference(ConfigurationPropertyName property, String text, Layer layer) {}
+    private record Reference(ConfigurationPropertyName property, Predicate<ConfigurationPropertyName> targets,
+            Layer layer) {}
 
     PropertyLayers(List<PropertySource<?>> sources) {
         for (PropertySource<?> source : sources) {
@@ -78,7 +80,7 @@ final class PropertyLayers {
                     items.computeIfAbsent(layer.item(), item -> new LinkedHashMap<>()).putIfAbsent(name, setting);
                 }
                 setting.values().values().stream().filter(text -> text.contains("${"))
-                        .forEach(text -> references.add(new Reference(name, text, layer)));
+                        .forEach(text -> references.add(new Reference(name, PropertyNames.referencesOf(text), layer)));
             });
         }
     }
@@ -117,6 +119,10 @@ final class PropertyLayers {
         return items.getOrDefault(item, Map.of());
     }
 
+    boolean isSet(ConfigurationPropertyName property) {
+        return winner(property) != null;
+    }
+
     private @Nullable Layer winner(ConfigurationPropertyName property) {
         if (property.isEmpty()) {
             return null;
@@ -142,6 +148,20 @@ final class PropertyLayers {
         if (winner.item() != null) {
             return byItems ? "item '" + winner.item().shownIn(item.namespace()) + "'" : null;
         }
+        return describe(winner);
+    }
+
+    /** Describes the source that would win if an item set the property, null if none would. */
+    @Nullable
+    String overriderOfUnset(ConfigurationPropertyName property) {
+        Layer winner = winner(property);
+        return winner != null && layers.stream()
+                .takeWhile(layer -> layer.item() == null && !layer.name().startsWith("Config resource ")
+                        && !layer.name().equals("defaultProperties"))
+                .anyMatch(winner::equals) ? describe(winner) : null;
+    }
+
+    private static String describe(Layer winner) {
         return switch (winner.name()) {
             case StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME -> "an environment variable";
             case StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME -> "a system property";
@@ -179,7 +199,7 @@ final class PropertyLayers {
 
     private void addWithReferrers(ConfigurationPropertyName property, Set<ConfigurationPropertyName> found) {
         if (found.add(property)) {
-            references.stream().filter(reference -> PropertyNames.refersTo(reference.text(), property)
+            references.stream().filter(reference -> reference.targets().test(property)
                     && reference.layer().equals(winner(reference.property())))
                     .forEach(reference -> addWithReferrers(reference.property(), found));
         }

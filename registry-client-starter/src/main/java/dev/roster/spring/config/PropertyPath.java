@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -26,6 +27,7 @@ import org.springframework.util.ReflectionUtils;
  */
 record PropertyPath(List<Step> steps, boolean inContainer) {
     private static final int MAX_DEPTH = 8;
+    private static final int MAX_NAMES = 500;
 
     /** One property of a class, with its getters and setters. */
     record Step(Class<?> owner, Class<?> type, @Nullable Field field, List<Method> accessors) {}
@@ -50,6 +52,29 @@ record PropertyPath(List<Step> steps, boolean inContainer) {
             type = step.type();
         }
         return steps.isEmpty() ? null : new PropertyPath(steps, false);
+    }
+
+    /** Returns the names of a bean's fields, and those of its nested objects, which binding skips while none is set. */
+    static List<String> namesOf(DefinedBean bean) {
+        List<String> names = new ArrayList<>();
+        if (bean.prefix() != null && !bean.prefix().isEmpty()) {
+            addNames(bean.prefix().toString(), bean.type(), 1, names);
+        }
+        return names;
+    }
+
+    private static void addNames(String prefix, Class<?> owner, int depth, List<String> names) {
+        ReflectionUtils.doWithFields(owner, field -> {
+            String name = prefix + "." + field.getName();
+            Class<?> type = field.getType();
+            boolean nested = type.getNestHost() == field.getDeclaringClass().getNestHost()
+                    || field.isAnnotationPresent(NestedConfigurationProperty.class);
+            if (nested && !type.isEnum() && depth < MAX_DEPTH) {
+                addNames(name, type, depth + 1, names);
+            } else {
+                names.add(name);
+            }
+        }, field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && names.size() < MAX_NAMES);
     }
 
     private static @Nullable Step step(Class<?> owner, String name) {

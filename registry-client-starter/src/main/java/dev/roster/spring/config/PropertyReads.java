@@ -1,6 +1,7 @@
 package dev.roster.spring.config;
 
 import java.lang.StackWalker.StackFrame;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -50,6 +52,7 @@ final class PropertyReads extends MapPropertySource {
     private final Map<String, Reads> bySpelling = new ConcurrentHashMap<>();
     private final Map<String, Reads> byName = new ConcurrentHashMap<>();
     private volatile @Nullable Thread starting = Thread.currentThread();
+    private volatile @Nullable Thread ignored;
 
     /** When a property was read. */
     enum Time {
@@ -94,6 +97,9 @@ final class PropertyReads extends MapPropertySource {
 
     @Override
     public @Nullable Object getProperty(String name) {
+        if (Thread.currentThread().equals(ignored)) {
+            return null;
+        }
         Reads reads = bySpelling.get(name);
         if (reads == null) {
             if (bySpelling.size() >= MAX_NAMES) {
@@ -171,6 +177,22 @@ final class PropertyReads extends MapPropertySource {
             }
         }
         return key.toString();
+    }
+
+    /** Returns the names that were asked for, whether they are set or not: the application's first, then Spring's. */
+    List<String> names() {
+        return bySpelling.keySet().stream().sorted(Comparator.comparing((String name) -> startsWithAny(name, FRAMEWORK))
+                .thenComparing(Comparator.naturalOrder())).toList();
+    }
+
+    /** Runs work whose reads are not noted, so that they use up no inspections. One thread at a time. */
+    <T> T unnoted(Supplier<T> work) {
+        ignored = Thread.currentThread();
+        try {
+            return work.get();
+        } finally {
+            ignored = null;
+        }
     }
 
     Set<Reader> readers(ConfigurationPropertyName property) {

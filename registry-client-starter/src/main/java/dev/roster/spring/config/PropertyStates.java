@@ -77,6 +77,10 @@ public final class PropertyStates {
         this.consumers = SingletonSupplier.of(() -> new PropertyConsumers(context, rebinder));
     }
 
+    PropertyConsumers consumers() {
+        return consumers.obtain();
+    }
+
     private List<PropertySource<?>> sources() {
         return context.getEnvironment().getPropertySources().stream().toList();
     }
@@ -207,16 +211,7 @@ public final class PropertyStates {
     private PropertyReport report(ConfigurationPropertyName property, Edit edit, PropertyLayers now, boolean settled) {
         PropertyUse worst;
         try {
-            Set<ConfigurationPropertyName> names = now.withReferrers(property);
-            boolean inAnnotation = names.stream().anyMatch(consumers.obtain()::isInAnnotation);
-            worst = names.stream()
-                    .flatMap(name -> uses(name, now, inAnnotation, settled)
-                            .map(use -> name.equals(property) || use.detail() == null
-                                    ? use
-                                    : new PropertyUse(use.state(), use.holder(),
-                                            "through " + name + ": " + use.detail())))
-                    .min(Comparator.comparing(PropertyUse::state).thenComparing(use -> use.detail() == null))
-                    .orElse(new PropertyUse(PropertyState.NOT_USED, null, null));
+            worst = consumers().worst(property, now, (name, inAnnotation) -> uses(name, now, inAnnotation, settled));
         } catch (RuntimeException | LinkageError e) {
             LOG.debug("The state of {} could not be found", edit.spelling(), e);
             worst = PropertyUse.unknown(e.getClass().getSimpleName() + " while the application was inspected");
@@ -231,15 +226,14 @@ public final class PropertyStates {
                 .filter(entry -> PropertyNames.isOrIndexes(entry.getKey(), property))
                 .flatMap(entry -> entry.getValue().stream()).map(effect -> settled ? effect.settled() : effect)
                 .toList();
-        Stream<PropertyUse> uses = consumers.obtain()
-                .of(new PropertyConsumers.Change(property, !value.isEmpty(), live, scopeRefreshed), inAnnotation)
+        Stream<PropertyUse> uses = consumers()
+                .of(new PropertyConsumers.Change(property, !value.isEmpty(), live, scopeRefreshed, false), inAnnotation)
                 .stream();
         if (value.equals(start.obtain().valueOf(property))) {
             boolean wasOther = everChanged.stream().anyMatch(name -> PropertyNames.isOrIndexes(name, property));
             uses = uses.map(use -> withValueOfStart(use, wasOther));
         }
-        return Stream.concat(uses, live.stream().map(effect -> new PropertyUse(effect.state(), null,
-                effect.reason() == null ? null : "bean '" + effect.bean() + "': " + effect.reason())));
+        return Stream.concat(uses, live.stream().map(PropertyUse::of));
     }
 
     /** What has kept the value of the start is right again, unless it was created while the value was another. */

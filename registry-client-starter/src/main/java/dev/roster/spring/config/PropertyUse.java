@@ -18,6 +18,11 @@ record PropertyUse(PropertyState state, @Nullable String holder, @Nullable Strin
     /** The detail tells the console that this is no evidence of what the next change will do. */
     static final PropertyUse STARTUP_VALUE = new PropertyUse(PropertyState.IN_EFFECT, null, "same value as at startup");
 
+    static PropertyUse of(LiveProperties.Effect effect) {
+        return new PropertyUse(effect.state(), null,
+                effect.reason() == null ? null : "bean '" + effect.bean() + "': " + effect.reason());
+    }
+
     static PropertyUse needsRestart(String holder, String detail) {
         return new PropertyUse(PropertyState.NEEDS_RESTART, holder, detail);
     }

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.FactoryBean;
@@ -50,20 +50,35 @@ final class ValueAnnotations implements LiveProperties {
 
     @Override
     public List<Effect> apply(Set<String> changed) {
-        List<Effect> effects = new ArrayList<>();
         List<Runnable> writes = new ArrayList<>();
+        List<Effect> effects = prepare(changed, writes);
+        // No field changes unless all expressions resolve.
+        writes.forEach(Runnable::run);
+        return effects;
+    }
+
+    @Override
+    public List<Effect> forecast(Set<String> properties) {
+        return prepare(properties, null);
+    }
+
+    /** @param writes null for a forecast, which evaluates no expression */
+    private List<Effect> prepare(Set<String> names, @Nullable List<Runnable> writes) {
+        Map<ConfigurationPropertyName, List<String>> changed = names.stream()
+                .collect(Collectors.groupingBy(PropertyNames::of));
+        List<Effect> effects = new ArrayList<>();
         for (DefinedBean bean : DefinedBean.allOf(beans)) {
             Object singleton = beans.containsSingleton(bean.name()) ? beans.getSingleton(bean.name()) : null;
             if (singleton != null) {
                 effects.addAll(prepare(bean, withoutProxies(singleton), changed, writes));
             }
         }
-        // No field changes unless all expressions resolve.
-        writes.forEach(Runnable::run);
         return effects;
     }
 
-    private List<Effect> prepare(DefinedBean bean, Object instance, Set<String> changed, List<Runnable> writes) {
+    private List<Effect> prepare(DefinedBean bean, Object instance,
+            Map<ConfigurationPropertyName, List<String>> changed,
+            @Nullable List<Runnable> writes) {
         Map<String, Effect> effects = new TreeMap<>();
         List<String> notInjected = new ArrayList<>();
         for (PlaceholderUse use : PlaceholderUse.allOf(bean)) {
@@ -73,9 +88,11 @@ final class ValueAnnotations implements LiveProperties {
                 notInjected.addAll(used);
                 continue;
             }
-            String first = used.iterator().next();
-            Object value = resolve(use, target, first);
-            writes.add(() -> write(use, instance, value, first));
+            if (writes != null) {
+                String first = used.iterator().next();
+                Object value = resolve(use, target, first);
+                writes.add(() -> write(use, instance, value, first));
+            }
             used.forEach(property -> effects.put(property, mayDerive(bean, instance)
                     ? new Effect(property, bean.name(), PropertyState.UNKNOWN,
                             "@Value was injected again, but init or @Bean methods ran with the old value")
@@ -87,12 +104,13 @@ final class ValueAnnotations implements LiveProperties {
     }
 
     /** Returns the changed properties that an expression reads now, in nested placeholders and defaults too. */
-    private Set<String> used(String expression, Set<String> changed) {
+    private Set<String> used(String expression, Map<ConfigurationPropertyName, List<String>> changed) {
         Set<String> used = new TreeSet<>();
         PLACEHOLDERS.replacePlaceholders(expression, placeholder -> {
             // Only a placeholder in canonical form finds other spellings.
-            ConfigurationPropertyName relaxed = ConfigurationPropertyName.ofIfValid(placeholder);
-            changed.stream().filter(name -> name.equals(placeholder) || Objects.equals(relaxed, PropertyNames.of(name)))
+            boolean relaxed = ConfigurationPropertyName.isValid(placeholder);
+            changed.getOrDefault(PropertyNames.of(placeholder), List.of()).stream()
+                    .filter(name -> relaxed || name.equals(placeholder))
                     .forEach(used::add);
             return environment.containsProperty(placeholder)
                     ? environment.resolvePlaceholders("${" + placeholder + "}")

@@ -1,10 +1,14 @@
 package dev.roster.spring.metadata;
 
+import dev.roster.api.config.ForecastRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.client.ApplicationThreads;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
+import dev.roster.spring.config.PropertyForecasts;
 import dev.roster.spring.config.RosterConfigSource;
+import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +24,8 @@ import org.springframework.core.NativeDetector;
 import org.springframework.core.env.Environment;
 
 /**
- * Supplies the property metadata of an application that imports configuration from Roster, once it is ready. It is its
- * own listener, so that it adds only this class to the start.
+ * Supplies the property metadata of an application that imports configuration from Roster, once it is ready.
+ * Then it sends its forecasts. It is its own listener, so that it adds only this class to the start.
  */
 @AutoConfiguration(after = RosterClientAutoConfiguration.class)
 @ConditionalOnBean(RosterConfigSource.class)
@@ -59,8 +63,22 @@ public final class RosterMetadataAutoConfiguration
             new MetadataSender(() -> new MetadataCollector(context).collect(),
                     metadata -> context.getBean("rosterClient", RosterClient.class).configs()
                             .supplyMetadata(application, metadata),
-                    time -> !closed.await(time.toMillis(), TimeUnit.MILLISECONDS), new Random()).run();
+                    this::pause, new Random()).run();
+            if (closed.getCount() > 0) {
+                PropertyForecasts.of(context).ifPresent(forecasts -> new ForecastSender(forecasts::compute,
+                        forecast -> send(application, forecast), this::pause, new Random()).run());
+            }
         }
+    }
+
+    private void send(String application, ForecastRequest forecast) {
+        RosterClient client = context.getBean("rosterClient", RosterClient.class);
+        client.api().tell(ApiCall.put("/namespaces/{namespace}/config-metadata/{application}/supplied/forecast",
+                client.namespace(), application).body(forecast));
+    }
+
+    private boolean pause(Duration time) throws InterruptedException {
+        return !closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.PropertyReport;
+import dev.roster.spring.config.PropertyForecasts;
 import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.ReadsOfTheStarter;
 import dev.roster.spring.config.RosterConfigSource;
@@ -11,7 +12,9 @@ import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -56,6 +59,18 @@ class PropertyStatesTest {
                 PropertyReport::name, one -> one.state() + (one.detail() == null ? "" : ": " + one.detail())));
     }
 
+    private static Map<String, String> forecast(ConfigurableApplicationContext context) {
+        Map<String, String> states = new HashMap<>();
+        PropertyForecasts.of(context).orElseThrow().compute().groups()
+                .forEach(group -> group.names().forEach(name -> states
+                        .put(relaxed(name), group.state() + (group.detail() == null ? "" : ": " + group.detail()))));
+        return states;
+    }
+
+    private static String relaxed(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+    }
+
     @Test
     void theConsumerInTheWorstStateDecides() {
         // The setting, and its state.
@@ -96,12 +111,22 @@ class PropertyStatesTest {
                 """.lines().map(line -> line.split(" \\| ")).toList();
         roster.publish("orders", "unchanged: 1");
         ConfigurableApplicationContext context = run("--injected.SIZE=7");
+        Map<String, String> forecast = forecast(context);
 
         Map<String, String> states = publish(context, "orders",
                 cases.stream().map(one -> one[0]).collect(Collectors.joining("\n", "unchanged: 1\n", "")));
 
         assertThat(states).containsExactlyInAnyOrderEntriesOf(
                 cases.stream().collect(Collectors.toMap(one -> one[0].split(":")[0], one -> one[1])));
+        // None of them was set before. Entries of maps and names that nothing has asked for cannot be foreseen.
+        assertThat(states.keySet())
+                .filteredOn(name -> !name.equals("report.title") && forecast.containsKey(relaxed(name)))
+                .allSatisfy(name -> assertThat(forecast.get(relaxed(name))).isEqualTo(states.get(name)));
+        assertThat(forecast.get("report.title")).as("of a lazy bean").startsWith("UNKNOWN");
+        assertThat(states.keySet().stream().filter(name -> !forecast.containsKey(relaxed(name))))
+                .containsExactlyInAnyOrder("shop.rates.eur", "logging.level.shop", "by-hand.key", "shop.lvie",
+                        "limits.typo", "server.prot", "computed", "each-time");
+        assertThat(forecast).containsEntry("logging.level.*", "IN_EFFECT").containsEntry("unchanged", "NOT_USED");
         assertThat(context.getBean(MeterRegistry.class).get("roster.config.properties").tag("state", "not_used").gauge()
                 .value()).isEqualTo(4);
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(roster.reports()).last().asString()

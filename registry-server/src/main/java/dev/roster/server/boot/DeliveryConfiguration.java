@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.config.check.Forecasts;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.config.delivery.ItemClients;
@@ -24,7 +25,8 @@ import org.springframework.context.annotation.Import;
 
 /** Delivery reports of applications, and the gray releases that depend on them. */
 @Configuration(proxyBeanMethods = false)
-@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class, GrayWarnings.class})
+@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class, GrayWarnings.class,
+        Forecasts.class})
 class DeliveryConfiguration {
     private static final Duration ROUND = Duration.ofSeconds(1);
 

@@ -173,6 +173,20 @@ class EditorAssistanceTest extends EditingTest {
     }
 
     @Test
+    void usesTheForecastUnlessAClientHasObservedTheProperty() {
+        report("one", List.of(), "y/overridden", "z/needs_restart");
+        call("PUT", "/config-metadata/orders/supplied/forecast", """
+                {"groups":[{"state":"in_effect","names":["x","y","z"]},
+                  {"state":"needs_restart","detail":"bean 'pool'","names":["w"]}]}""");
+
+        edit(FIRST + "w: 1\nx: 1\ny: 1\nz: 1\nother: 1\n");
+
+        assertThat(effects("kind")).containsExactly("3 restart", "4 live", "5 overridden", "6 restart", "7 unknown");
+        assertThat(effects("detail")).contains("3 Expected to need a restart in 1 client: bean 'pool'.",
+                "6 Its last change needed a restart in 1 client.");
+    }
+
+    @Test
     void doesNotPredictARemovalFromAChangeOfTheValue() {
         report("one", List.of(), "b/in_effect");
 

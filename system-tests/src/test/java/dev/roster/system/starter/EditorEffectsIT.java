@@ -58,16 +58,25 @@ class EditorEffectsIT {
             assertThat(known.get("logging.level").keys()).contains("root");
             assertThat(known).containsKey("billing.max-amount");
 
+            await().atMost(PATIENCE).until(() -> billing.output().contains("Roster has the forecast"));
+            try (ConsoleBrowser console = chromium.window(ROSTER.address(), false)) {
+                // Before any change, and with properties that the item does not have yet.
+                Page page = check(console, "server.shutdown: immediate\nlogging.level.shop: debug\n");
+                console.screenshot("editor-forecast");
+                assertThat(page.locator("#effect .status")).hasText(new String[]{"Overridden", "Needs restart",
+                        "Needs restart", "Applies at once", "Needs restart", "Applies at once"});
+            }
+
             publish(1, TEXT.formatted(6, 2, 2, 1));
             awaitReport(2);
             publish(2, TEXT.formatted(6, 2, 1, 1));
             awaitReport(3);
 
             try (ConsoleBrowser console = chromium.window(ROSTER.address(), false)) {
-                Page page = check(console);
-                // The footer is in effect only because it has its startup value again.
+                Page page = check(console, "");
+                // The footer is in effect only because it has its startup value again, so the forecast counts.
                 assertThat(page.locator("#effect .status"))
-                        .hasText(new String[]{"Overridden", "Needs restart", "Effect unknown", "Applies at once"});
+                        .hasText(new String[]{"Overridden", "Needs restart", "Needs restart", "Applies at once"});
                 assertThat(page.locator("#effect")).containsText("set by the command line");
                 console.screenshot("editor-effects");
                 page.setViewportSize(390, 800);
@@ -88,11 +97,11 @@ class EditorEffectsIT {
         }
     }
 
-    private static Page check(ConsoleBrowser console) {
+    private static Page check(ConsoleBrowser console, String added) {
         console.signIn("admin", ROSTER.adminPassword());
         console.open(EDITOR + "?item=billing");
         console.page().setViewportSize(1440, 940);
-        console.page().locator("#content").fill(TEXT.formatted(7, 3, 3, 2));
+        console.page().locator("#content").fill(TEXT.formatted(7, 3, 3, 2) + added);
         console.press("Check and compare");
         return console.page();
     }

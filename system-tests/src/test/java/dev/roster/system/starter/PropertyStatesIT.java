@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.ConfigOperations;
 import dev.roster.test.RosterServerExtension;
 import java.io.File;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
@@ -55,6 +58,9 @@ class PropertyStatesIT {
     Path directory;
 
     private HttpServer backend;
+
+    /** One for each line of Spring Boot, whose forecasts differ. */
+    private String namespace;
 
     private record Row(String property, String first, String second, String probe, String states) {
 
@@ -129,7 +135,8 @@ class PropertyStatesIT {
                 .filter(jar -> name.equals("shop")
                         || !jar.getFileName().toString().matches(".*(tomcat(?!-embed-el)|webmvc|jdbc).*"))
                 .toList();
-        return new Application(ROSTER, "default", name, line, directory, jars).issueToken();
+        namespace = "line-" + line.ordinal();
+        return new Application(ROSTER, namespace, name, line, directory, jars).issueToken();
     }
 
     private Table table(String name) throws IOException {
@@ -143,11 +150,11 @@ class PropertyStatesIT {
         }
     }
 
-    private static long publish(String name, String content) {
+    private long publish(String name, String content) {
         PublishRequest request = new PublishRequest(ConfigFormat.YAML,
                 "management.endpoints.web.exposure.include: health,info,roster\n" + content, null);
-        ConfigOperations config = ROSTER.client().configs();
-        return VERSIONS.compute(name, (key, last) -> (last == null
+        ConfigOperations config = ROSTER.client().inNamespace(namespace).configs();
+        return VERSIONS.compute(namespace + name, (key, last) -> (last == null
                 ? config.create(name, request)
                 : config.publish(name, last, request)).version());
     }
@@ -157,6 +164,7 @@ class PropertyStatesIT {
         publish(name, table.content(Row::first));
         Map<Row, String> before = observe(application.start(arguments), table);
 
+        Map<String, String> forecast = forecast(name, table);
         long version = publish(name, table.content(Row::second));
         Map<String, JsonNode> states = new HashMap<>(states(application, name, "applied", version));
         Map<Row, String> refreshed = observe(application, table);
@@ -172,8 +180,9 @@ class PropertyStatesIT {
             }
         }
         await().atMost(Application.PATIENCE)
-                .untilAsserted(() -> assertThat(ROSTER.client().configs().adoption(name).toString())
-                        .as("the server has taken the states").contains("NEEDS_RESTART"));
+                .untilAsserted(
+                        () -> assertThat(ROSTER.client().inNamespace(namespace).configs().adoption(name).toString())
+                                .as("the server has taken the states").contains("NEEDS_RESTART"));
         Map<Row, String> restarted = observe(application.start(arguments), table);
 
         SoftAssertions softly = new SoftAssertions();
@@ -183,6 +192,11 @@ class PropertyStatesIT {
             String state = report.path("state").asString();
             System.out.println(String.join(" | ", "| " + line.version(), row.property(), state, before.get(row),
                     refreshed.get(row), restarted.get(row), report.path("detail").asString("") + " |"));
+            System.out.println("forecast of " + row.property() + ": " + forecast.get(row.property()));
+            if (!state.equals("overridden") && !row.second().equals("-")
+                    && (forecast.containsKey(row.property()) || !row.first().equals("-"))) {
+                softly.assertThat(forecast.get(row.property())).as("forecast of %s", row.property()).isEqualTo(state);
+            }
             softly.assertThat(state).as("state of %s", row.property()).isEqualTo(row.expected(line));
             softly.assertThat(refreshed.get(row)).as("behavior with %s, which is %s", row.property(), state)
                     .isEqualTo((state.equals("in_effect") ? restarted : before).get(row));
@@ -190,6 +204,16 @@ class PropertyStatesIT {
                     .isEqualTo(state.equals("not_used") || state.equals("overridden"));
         }
         softly.assertAll();
+    }
+
+    /** Waits for what the application expects of the second values, and returns the states by name. */
+    private Map<String, String> forecast(String name, Table table) {
+        ApiCall check = ApiCall.post("/namespaces/{namespace}/configs/{item}/check", namespace, name)
+                .body(new PublishRequest(ConfigFormat.YAML, table.content(Row::second), null));
+        return await().atMost(Application.PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .until(() -> ROSTER.client().api().ask(check, ConfigCheck.class).forecasts(), all -> !all.isEmpty())
+                .stream().collect(Collectors.toMap(one -> one.name().replaceFirst("\\[\\d+].*", ""),
+                        one -> one.state().name().toLowerCase(Locale.ROOT), (first, _) -> first));
     }
 
     /** Waits until a field of the item in Actuator's endpoint has the version, and returns the states by name. */

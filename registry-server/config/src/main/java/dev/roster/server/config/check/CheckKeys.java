@@ -9,6 +9,9 @@ final class CheckKeys {
     private static final String METADATA = "config/metadata/";
     private static final String SCHEMA = "config/schema/";
     private static final String SUPPLIED_PREFIX = "config/supplied/";
+    private static final String FORECAST_PREFIX = "config/forecasts/";
+
+    static final KeyRange FORECASTS = KeyRange.prefix(FORECAST_PREFIX);
 
     /** All supplied metadata. */
     static final KeyRange SUPPLIED = KeyRange.prefix(SUPPLIED_PREFIX);
@@ -52,6 +55,18 @@ final class CheckKeys {
     /** Returns a key of supplied metadata with what is deleted together with it: a file's descriptions. */
     static KeyRange withDependents(NamespaceName namespace, Key key) {
         return builds(namespace).contains(key) ? KeyRange.of(key) : KeyRange.prefix(key);
+    }
+
+    static Key forecast(NamespaceName namespace, String application, String hash) {
+        return Key.of(FORECAST_PREFIX + namespace + '/' + application + '/' + hash);
+    }
+
+    static KeyRange forecasts(NamespaceName namespace, String application) {
+        return KeyRange.prefix(forecast(namespace, application, ""));
+    }
+
+    static KeyRange forecasts(NamespaceName namespace) {
+        return KeyRange.prefix(FORECAST_PREFIX + namespace + '/');
     }
 
     static Key schema(NamespaceName namespace, String item) {

@@ -222,7 +222,7 @@ public final class MetadataSupply {
     }
 
     /** An application's own metadata is that of the service that it may register. */
-    private static void requireOwn(Caller caller, ApplicationName application) {
+    static void requireOwn(Caller caller, ApplicationName application) {
         caller.require(Role.APPLICATION, AccessScope.of(Kind.SERVICES, application.namespace(), application.name()));
         caller.require(Role.READER, items(application));
         if (application.name().equals(SHARED)) {

@@ -20,6 +20,11 @@ public final class MetadataSupplyException extends RuntimeException {
                 + " bytes of " + where + "; remove that of applications that no longer run", false);
     }
 
+    static MetadataSupplyException forecastsFull(String where, long quota) {
+        return new MetadataSupplyException("The forecasts of applications fill the quota of " + quota + " bytes of "
+                + where + "; try again when some have expired", false);
+    }
+
     /** Returns whether a retry will soon succeed; otherwise a quota is used up. */
     public boolean isBusy() {
         return busy;

@@ -13,6 +13,7 @@
  * that one names are stored, so a file is deleted with the last manifest that names it, without a cleanup job.
  *
  * <p>Store keys: {@code config/metadata/<namespace>/<application>} holds an application's uploaded metadata,
+ * {@code config/forecasts/<namespace>/<application>/<hash>} a forecast of its instances,
  * {@code config/supplied/<namespace>/builds/<application>} its manifests,
  * {@code config/supplied/<namespace>/files/<hash>} a supplied file, and {@code config/schema/<namespace>/<item>} an
  * item's schema. {@code config/supplied-guard} orders the writes of supplied metadata. Descriptions, which only

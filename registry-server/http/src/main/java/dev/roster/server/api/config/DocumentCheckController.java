@@ -1,11 +1,15 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigDifference;
 import dev.roster.api.config.ConfigFinding;
 import dev.roster.api.config.ConfigOverride;
 import dev.roster.api.config.KnownProperty;
 import dev.roster.api.config.PropertyCatalog;
 import dev.roster.api.config.PropertyDeprecation;
+import dev.roster.api.config.PropertyForecast;
+import dev.roster.api.config.PropertyState;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ConfigChecks;
@@ -15,6 +19,7 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.check.CatalogReader.Catalog;
 import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.DescribedProperty;
+import dev.roster.server.config.check.Forecasts;
 import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.ItemClients.Readers;
 import dev.roster.server.config.effective.DraftReview;
@@ -41,11 +46,13 @@ final class DocumentCheckController {
     private final ConfigChecks checks;
     private final EffectiveConfigs effective;
     private final ItemClients clients;
+    private final Forecasts forecasts;
 
-    DocumentCheckController(ConfigChecks checks, EffectiveConfigs effective, ItemClients clients) {
+    DocumentCheckController(ConfigChecks checks, EffectiveConfigs effective, ItemClients clients, Forecasts forecasts) {
         this.checks = checks;
         this.effective = effective;
         this.clients = clients;
+        this.forecasts = forecasts;
     }
 
     @GetMapping("/known-properties")
@@ -74,14 +81,25 @@ final class DocumentCheckController {
                 .toList();
         boolean allReaders = readers.complete() && targets.size() == readers.known().size();
         DraftReview review = effective.reviewDraft(caller, key, document, targets, allReaders).orElse(null);
+        ConfigComparison comparison = review == null ? null : EffectiveRecords.comparison(review.comparison(), null);
+        List<String> changed = comparison == null
+                ? List.of()
+                : comparison.differences().stream().map(ConfigDifference::name).toList();
         return new ConfigCheck(result.publishable(),
                 result.findings().stream().map(DocumentCheckController::finding).toList(),
                 result.hints().stream().map(ConfigRecords::hint).toList(),
-                review == null ? null : EffectiveRecords.comparison(review.comparison(), null),
+                comparison,
                 review == null
                         ? List.of()
                         : review.overridden().stream().map(DocumentCheckController::override).toList(),
-                review == null ? List.of() : review.uncertainLines());
+                review == null ? List.of() : review.uncertainLines(),
+                forecasts.of(caller, key.namespace(), readers.applications(), changed).stream()
+                        .map(DocumentCheckController::forecast).toList());
+    }
+
+    private static PropertyForecast forecast(Forecasts.Expected one) {
+        return new PropertyForecast(one.name(), one.application(), PropertyState.valueOf(one.state().name()),
+                one.detail());
     }
 
     private static KnownProperty property(DescribedProperty property) {

@@ -1,9 +1,13 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.ForecastGroup;
+import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.MetadataManifestRequest;
 import dev.roster.api.config.MetadataPolicyRequest;
 import dev.roster.api.config.MissingMetadata;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.Forecast;
+import dev.roster.server.config.check.Forecasts;
 import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.check.MetadataSupplyException;
 import dev.roster.server.problem.ProblemException;
@@ -43,10 +47,12 @@ final class MetadataSupplyController {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final MetadataSupply supply;
+    private final Forecasts forecasts;
     private final AuditLog audit;
 
-    MetadataSupplyController(MetadataSupply supply, AuditLog audit) {
+    MetadataSupplyController(MetadataSupply supply, Forecasts forecasts, AuditLog audit) {
         this.supply = supply;
+        this.forecasts = forecasts;
         this.audit = audit;
     }
 
@@ -70,6 +76,22 @@ final class MetadataSupplyController {
         ApplicationName name = name(namespace, application);
         return auditedIfNew(caller, name,
                 noContent(() -> supply.addFile(caller, name, body == null ? new byte[0] : body)));
+    }
+
+    @PutMapping(path = "/forecast", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.APPLICATION)
+    @NotAudited(because = "every instance repeats it every few minutes")
+    ResponseEntity<Void> forecast(Caller caller, @PathVariable String namespace, @PathVariable String application,
+            @RequestBody ForecastRequest request) {
+        List<ForecastGroup> groups = request.groups();
+        if (groups == null
+                || groups.stream().anyMatch(one -> one == null || one.state() == null || one.names() == null)) {
+            throw ProblemException.invalidArgument("groups", null, "a list of groups, each with a state and names");
+        }
+        Forecast forecast = new Forecast(groups.stream()
+                .map(one -> new Forecast.Group(Forecast.State.valueOf(one.state().name()), one.detail(), one.names()))
+                .toList());
+        return translated(noContent(() -> forecasts.report(caller, name(namespace, application), forecast)));
     }
 
     @PutMapping(path = "/policy", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -1,0 +1,126 @@
+package dev.roster.spring.config;
+
+import dev.roster.api.config.ForecastGroup;
+import dev.roster.api.config.ForecastRequest;
+import dev.roster.api.config.PropertyState;
+import dev.roster.spring.config.LiveProperties.Effect;
+import dev.roster.spring.config.PropertyConsumers.Change;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Predicts the state that a change would give each property that an item sets or the application has asked for. It
+ * uses the same evidence as {@link PropertyStates}, and changes nothing.
+ */
+public final class PropertyForecasts {
+    private static final Logger LOG = LoggerFactory.getLogger(PropertyForecasts.class);
+    private static final int MAX_TEXT = 500;
+
+    private final ConfigurableApplicationContext context;
+    private final RosterContextRefresher refresher;
+
+    private PropertyForecasts(ConfigurableApplicationContext context, RosterContextRefresher refresher) {
+        this.context = context;
+        this.refresher = refresher;
+    }
+
+    /** Returns those of a started application; empty unless it refreshes with Roster's refresher and reports. */
+    public static Optional<PropertyForecasts> of(ConfigurableApplicationContext context) {
+        return Optional.ofNullable(context.getBeanProvider(RosterContextRefresher.class).getIfUnique())
+                .filter(refresher -> context.getBeanNamesForType(RosterConfigReports.class, false, false).length > 0)
+                .map(refresher -> new PropertyForecasts(context, refresher));
+    }
+
+    /** Returns the forecast. The first call reads the application's classes. */
+    public ForecastRequest compute() {
+        PropertyConsumers consumers = context.getBean(PropertyStates.class).consumers();
+        PropertyReads reads = PropertyReads.of(context.getEnvironment());
+        return grouped(reads.unnoted(() -> evaluate(consumers, reads)));
+    }
+
+    private Map<String, PropertyUse> evaluate(PropertyConsumers consumers, PropertyReads reads) {
+        PropertyLayers layers = betweenRefreshes(
+                () -> new PropertyLayers(context.getEnvironment().getPropertySources().stream().toList()));
+        Map<ConfigurationPropertyName, String> names = new LinkedHashMap<>();
+        layers.items().forEach(item -> layers.settingsOf(item)
+                .forEach((name, setting) -> names.putIfAbsent(name, setting.spelling())));
+        Set<ConfigurationPropertyName> inItems = Set.copyOf(names.keySet());
+        Stream.concat(reads.names().stream(), consumers.names()).filter(name -> name.indexOf('[') < 0)
+                .forEach(name -> names.putIfAbsent(PropertyNames.of(name), name));
+        names.remove(ConfigurationPropertyName.EMPTY);
+        Set<String> spellings = Set.copyOf(names.values());
+        Map<ConfigurationPropertyName, List<Effect>> live = context.getBeanProvider(LiveProperties.class)
+                .orderedStream().flatMap(one -> betweenRefreshes(() -> one.forecast(spellings)).stream())
+                .map(Effect::settled)
+                .collect(Collectors.groupingBy(effect -> PropertyNames.of(effect.property())));
+
+        Map<String, PropertyUse> uses = new LinkedHashMap<>(Map.of("logging.level.*", PropertyUse.IN_EFFECT));
+        names.forEach((name, spelling) -> {
+            if (uses.size() < ForecastRequest.MAX_NAMES && spelling.length() <= MAX_TEXT) {
+                // Each instance reports by itself what overrides the properties of its items.
+                String overrider = inItems.contains(name) ? null : layers.overriderOfUnset(name);
+                PropertyUse use = overrider == null
+                        ? betweenRefreshes(() -> expected(name, consumers, layers, live))
+                        : new PropertyUse(PropertyState.OVERRIDDEN, null, "set by " + overrider);
+                if (use.state() != PropertyState.NOT_USED || inItems.contains(name)) {
+                    uses.put(spelling, use);
+                }
+            }
+        });
+        return uses;
+    }
+
+    /** Holds the lock of refreshes for one step, so that a refresh need not wait for the whole forecast. */
+    private <T> T betweenRefreshes(Supplier<T> step) {
+        synchronized (refresher) {
+            return step.get();
+        }
+    }
+
+    // Inspecting the application's classes may throw anything, and must not cost the other properties.
+    private static PropertyUse expected(ConfigurationPropertyName property, PropertyConsumers consumers,
+            PropertyLayers layers, Map<ConfigurationPropertyName, List<Effect>> live) {
+        try {
+            return consumers.worst(property, layers, (name, inAnnotation) -> {
+                List<Effect> effects = live.getOrDefault(name, List.of());
+                Change change = new Change(name, layers.isSet(name), effects, true, true);
+                return Stream.concat(consumers.of(change, inAnnotation).stream(),
+                        effects.stream().map(PropertyUse::of));
+            });
+        } catch (RuntimeException | LinkageError e) {
+            LOG.debug("No forecast for {}", property, e);
+            return PropertyUse.unknown(e.getClass().getSimpleName() + " while the application was inspected");
+        }
+    }
+
+    /** Leaves out the last properties if they exceed the server's limit. */
+    private static ForecastRequest grouped(Map<String, PropertyUse> uses) {
+        Map<PropertyUse, List<String>> groups = new LinkedHashMap<>();
+        int left = ForecastRequest.MAX_CHARACTERS;
+        for (Map.Entry<String, PropertyUse> entry : uses.entrySet()) {
+            String detail = entry.getValue().detail();
+            int length = detail == null ? 0 : Math.min(detail.length(), MAX_TEXT);
+            PropertyUse group = new PropertyUse(entry.getValue().state(), null,
+                    detail == null ? null : detail.substring(0, length));
+            left -= entry.getKey().length() + (groups.containsKey(group) ? 0 : length);
+            if (left < 0) {
+                break;
+            }
+            groups.computeIfAbsent(group, key -> new ArrayList<>()).add(entry.getKey());
+        }
+        return new ForecastRequest(groups.entrySet().stream()
+                .map(group -> new ForecastGroup(group.getKey().state(), group.getKey().detail(), group.getValue()))
+                .toList());
+    }
+}

@@ -1,0 +1,175 @@
+package dev.roster.server.config.check;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.Forecast.Group;
+import dev.roster.server.config.check.Forecast.State;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.ApplicationName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the {@linkplain Forecast forecasts} of applications, once for all instances that agree. They expire by their
+ * time and not by a lease, which self-preservation would count like an instance. Thread-safe.
+ */
+public final class Forecasts {
+    static final Duration LIFETIME = Duration.ofMinutes(15);
+
+    /** A repeated forecast costs no write before this age. */
+    static final Duration RENEWAL = Duration.ofMinutes(5);
+    static final int MAX_OF_APPLICATION = 8;
+
+    private static final int VERSION = 1;
+    private static final long NAMESPACE_QUOTA = 8 << 20;
+    private static final long CLUSTER_QUOTA = 32 << 20;
+
+    /** Charged for each record, so that the quotas also bound their number. */
+    private static final int OVERHEAD = 2048;
+    private static final int MAX_DELETIONS = 500;
+    private static final int MAX_INFLATED = 8 << 20;
+
+    private final Store store;
+    private final InstantSource clock;
+
+    /** Concurrent writers may exceed a quota by one record each. */
+    private final Semaphore writers = new Semaphore(4);
+
+    /** The state that an application expects for a property. */
+    public record Expected(String name, String application, State state, @Nullable String detail) {}
+
+    public Forecasts(Store store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /**
+     * Stores or renews a forecast, and deletes expired ones.
+     *
+     * @throws MetadataSupplyException if a quota is used up, or too many are being written
+     */
+    public void report(Caller caller, ApplicationName application, Forecast forecast) {
+        MetadataSupply.requireOwn(caller, application);
+        byte[] content = forecast.write();
+        Key key = CheckKeys.forecast(application.namespace(), application.name(), MetadataSupply.hash(content));
+        if (store.view().find(key).filter(stored -> isYounger(stored, RENEWAL)).isPresent()) {
+            return;
+        }
+        if (!writers.tryAcquire()) {
+            throw MetadataSupplyException.busy();
+        }
+        try {
+            write(application, key,
+                    Compressed.of(content).write(new ValueWriter(VERSION).instant(clock.instant())).toValue());
+        } finally {
+            writers.release();
+        }
+    }
+
+    private void write(ApplicationName application, Key key, Value value) {
+        List<KeyValue> kept = new ArrayList<>();
+        List<KeyValue> deleted = new ArrayList<>();
+        store.view().scan(CheckKeys.FORECASTS, stored -> {
+            if (!stored.key().equals(key)) {
+                (deleted.size() == MAX_DELETIONS || isYounger(stored, LIFETIME) ? kept : deleted).add(stored);
+            }
+            return true;
+        });
+        KeyRange own = CheckKeys.forecasts(application.namespace(), application.name());
+        List<KeyValue> surplus = kept.stream().filter(stored -> own.contains(stored.key()))
+                .sorted(Comparator.comparing(KeyValue::modified).reversed()).skip(MAX_OF_APPLICATION - 1L).toList();
+        kept.removeAll(surplus);
+        deleted.addAll(surplus);
+        if (size(kept, CheckKeys.forecasts(application.namespace())) + value.size() > NAMESPACE_QUOTA) {
+            throw MetadataSupplyException.forecastsFull("namespace " + application.namespace(), NAMESPACE_QUOTA);
+        }
+        if (size(kept, CheckKeys.FORECASTS) + value.size() > CLUSTER_QUOTA) {
+            throw MetadataSupplyException.forecastsFull("the cluster", CLUSTER_QUOTA);
+        }
+        List<Operation> operations = new ArrayList<>();
+        deleted.forEach(stored -> operations.add(new DeleteKeys(stored.key()).withoutPrevious()));
+        operations.add(new PutKey(key, value, LeaseId.NONE).withoutPrevious());
+        Outcome.await(store.commit(Txn.of(operations.toArray(Operation[]::new))));
+    }
+
+    private static long size(List<KeyValue> records, KeyRange range) {
+        return records.stream().filter(stored -> range.contains(stored.key()))
+                .mapToLong(stored -> (long) stored.value().size() + OVERHEAD).sum();
+    }
+
+    private boolean isYounger(KeyValue stored, Duration age) {
+        Instant reported = new ValueReader(stored.value(), VERSION).instant("reportedAt");
+        return clock.instant().isBefore(reported.plus(age));
+    }
+
+    /**
+     * Returns what applications expect for properties. It leaves out applications whose own item the caller may not
+     * read, and those that come after the first 8 MiB of forecasts.
+     */
+    public List<Expected> of(Caller caller, NamespaceName namespace, List<String> applications,
+            List<String> properties) {
+        List<Expected> expected = new ArrayList<>();
+        ReadView view = store.view();
+        long inflated = 0;
+        for (String application : applications.stream().distinct().toList()) {
+            if (properties.isEmpty() || inflated > MAX_INFLATED
+                    || !caller.may(Role.READER, AccessScope.of(AccessScope.Kind.ITEMS, namespace, application))) {
+                continue;
+            }
+            Map<String, Group> agreed = new TreeMap<>();
+            for (Compressed one : current(view, CheckKeys.forecasts(namespace, application))) {
+                inflated += one.size();
+                Forecast.read(one.inflate()).of(properties)
+                        .forEach((name, group) -> agreed.merge(name, group, Forecasts::agree));
+            }
+            agreed.forEach(
+                    (name, group) -> expected.add(new Expected(name, application, group.state(), group.detail())));
+        }
+        return expected;
+    }
+
+    private List<Compressed> current(ReadView view, KeyRange range) {
+        List<Compressed> current = new ArrayList<>();
+        view.scan(range, stored -> {
+            ValueReader reader = new ValueReader(stored.value(), VERSION);
+            if (clock.instant().isBefore(reader.instant("reportedAt").plus(LIFETIME))) {
+                current.add(Compressed.read(reader));
+            }
+            return true;
+        });
+        return current;
+    }
+
+    /** An instance that does not use a property has no say. */
+    private static Group agree(Group one, Group other) {
+        if (one.state() == other.state() || other.state() == State.NOT_USED) {
+            return one;
+        }
+        return one.state() == State.NOT_USED
+                ? other
+                : new Group(State.UNKNOWN, "the application's instances differ", List.of());
+    }
+}
