@@ -190,7 +190,7 @@ final class CallContext<T> {
             }
             updateClient(outcome);
             if (failure != null) {
-                parts.problems().find(failure).ifPresent(problem -> noteLimit(failure, problem));
+                parts.problems().find(failure).ifPresent(problem -> noteRejection(failure, problem));
             }
             gate.measure(operation, outcome, nowNanos() - beganNanos);
             if (summarized != null) {
@@ -205,7 +205,10 @@ final class CallContext<T> {
         }
     }
 
-    private void noteLimit(Throwable failure, ProblemReport problem) {
+    private void noteRejection(Throwable failure, ProblemReport problem) {
+        if (problem.kind() == ProblemKind.FORBIDDEN) {
+            gate.denials().note(nowNanos(), gate.nameOf(operation), peer.address(), String.valueOf(problem.detail()));
+        }
         Limit limit = Limit.causing(failure, problem.kind());
         if (limit != null) {
             // The value of an argument may be secret.

@@ -38,6 +38,7 @@ public final class CallPipeline {
     private final NamespaceName namespace;
     private final CallPipelines.Parts parts;
     private final Semaphore threads;
+    private final DenialLog denials = new DenialLog();
     private final Map<Series, Timer> timers = new ConcurrentHashMap<>();
 
     private record Series(String operation, String outcome) {}
@@ -123,6 +124,10 @@ public final class CallPipeline {
         return new Call(protocol.label(), operation.name(), caller, scope.namespace().value(),
                 new Call.Policy(kind, quota, operation.role(), Call.RoleCheck.BY_FEATURE,
                         reads ? null : operation.action()));
+    }
+
+    DenialLog denials() {
+        return denials;
     }
 
     String nameOf(Operation operation) {

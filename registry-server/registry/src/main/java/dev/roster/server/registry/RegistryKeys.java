@@ -11,6 +11,7 @@ final class RegistryKeys {
     private static final String HOSTS = "registry-hosts/";
     private static final String UNHEALTHY = "registry-unhealthy/";
     private static final String DETAILS = "registry-details/";
+    private static final String DEFERRED = "registry-deferred/";
     private static final String KNOWN = "registry-known/";
     private static final char BEFORE_ID = '!';
 
@@ -51,6 +52,15 @@ final class RegistryKeys {
     /** Returns the key of what an instance reports about itself. */
     static Key details(InstanceKey instance) {
         return Key.of(service(DETAILS, instance.service()) + instance.id());
+    }
+
+    /** Returns the key of an update that waits for its instance. */
+    static Key deferred(InstanceKey instance) {
+        return Key.of(service(DEFERRED, instance.service()) + instance.id());
+    }
+
+    static KeyRange deferred() {
+        return KeyRange.prefix(DEFERRED);
     }
 
     /** Returns the key that exists from a service's first instance until it is retired. */

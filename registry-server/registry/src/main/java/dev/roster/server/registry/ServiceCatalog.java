@@ -188,6 +188,11 @@ public final class ServiceCatalog {
         }).after();
     }
 
+    /** Returns the updates that wait for their instances. */
+    public DeferredUpdates deferredUpdates() {
+        return new DeferredUpdates(store, clock);
+    }
+
     /** Rejects a registration unless the rules allow it and all members can read it. */
     private Registration admit(Registration registration) {
         rules.check(registration);

@@ -2,6 +2,7 @@ package dev.roster.server.config.nacos;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
+import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemDetails;
@@ -48,6 +49,10 @@ public final class NacosItems {
      * @param gray whether it is that of a gray release
      */
     public record Document(NacosName name, ItemKey item, ReleaseEntry entry, ItemDetails details, boolean gray) {
+
+        Document at(ReleaseEntry version) {
+            return new Document(name, item, version, details, version.action() == ReleaseEntry.Action.STAGED);
+        }
 
         public NacosType type() {
             return NacosType.of(entry.format(), details);
@@ -137,6 +142,20 @@ public final class NacosItems {
             Optional<ItemKey> found = resolve(view, namespace, name);
             caller.require(Role.READER, found.orElseGet(() -> readable(name)).place());
             return found.map(item -> document(name, item));
+        }
+
+        /** Returns the newest versions that were published for all clients, newest first; also of a deleted item. */
+        public List<Document> history(NacosName name) {
+            Optional<ItemKey> found = find(name).map(Document::item).or(() -> name.items(namespace).stream()
+                    .filter(item -> NacosName.labeled(view, item).equals(Optional.of(name))).findFirst());
+            return found.stream().flatMap(item -> {
+                caller.require(Role.READER, item.place());
+                ItemDetails details = ItemNotes.read(view, item);
+                return new ConfigView(view).history(item, Long.MAX_VALUE, ConfigReleases.MAX_HISTORY).versions()
+                        .stream()
+                        .filter(entry -> entry.action() != ReleaseEntry.Action.STAGED)
+                        .map(entry -> new Document(name, item, entry, details, false));
+            }).toList();
         }
 
         /** Returns the content with decrypted secrets. A caller who may not read them is denied, not given masks. */

@@ -20,6 +20,7 @@ import dev.roster.server.config.nacos.NacosItems.Reading;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.transfer.NacosType;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -29,12 +30,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Publishes and removes by group and data id, under all rules of the namespace. Thread-safe; blocks on the store. */
 public final class NacosPublisher {
 
     private final ConfigReleases releases;
     private final NacosItems items;
+    private final NacosBetas betas;
 
     /**
      * A client's publish request. Absent fields are empty.
@@ -43,35 +50,73 @@ public final class NacosPublisher {
      */
     public record Edit(NacosName name, String content, String type, String description, String casMd5) {}
 
-    public NacosPublisher(ConfigReleases releases, NacosItems items) {
+    /** @param ofDubbo whether it writes Dubbo's metadata by the grant for that, which needs no review */
+    private record Writer(Caller caller, boolean ofDubbo) {
+
+        static Writer of(Caller caller, NamespaceName namespace, NacosName name, @Nullable String content) {
+            AccessScope dubbo = DubboMetadata.scope(namespace);
+            if (DubboMetadata.matches(name, content) && (caller.may(Role.EDITOR, dubbo)
+                    || name.items(namespace).stream().noneMatch(item -> caller.may(Role.EDITOR, item.place())))) {
+                caller.require(Role.EDITOR, dubbo);
+                return new Writer(caller, true);
+            }
+            caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+            return new Writer(caller, false);
+        }
+
+        void require(ItemKey item) {
+            if (!ofDubbo) {
+                caller.require(Role.EDITOR, item.place());
+            }
+        }
+    }
+
+    public NacosPublisher(ConfigReleases releases, NacosItems items, NacosBetas betas) {
+        this.betas = betas;
         this.releases = releases;
         this.items = items;
     }
 
     /** Publishes, without a new version if nothing would change. Returns false on a digest mismatch. */
     public boolean publish(Caller caller, NamespaceName namespace, Edit edit) {
-        return commit(caller, namespace, view -> {
+        Writer writer = Writer.of(caller, namespace, edit.name, edit.content);
+        return betas.ending(caller, edit.content, () -> commit(view -> {
             Reading reading = items.read(view, caller, namespace);
             Optional<Document> present = reading.find(edit.name);
             return present.isPresent()
-                    ? replace(view, caller, reading, present.get(), edit)
-                    : create(view, caller, namespace, edit);
-        });
+                    ? replace(view, writer, reading, present.get(), edit)
+                    : create(view, writer, namespace, edit);
+        }));
+    }
+
+    /** Publishes for the clients at some addresses, in place of an earlier beta. Returns false on a digest mismatch. */
+    public boolean publishBeta(Caller caller, Reading reading, Edit edit, List<String> addresses) {
+        Document present = reading.find(edit.name).orElseThrow(() -> new InvalidArgumentException("dataId",
+                edit.name.dataId(), "one that is published: a beta needs a version for the other clients"));
+        caller.require(Role.EDITOR, present.item().place());
+        Optional<NacosBetas.Beta> before = betas.find(caller, present);
+        if (!edit.casMd5.isEmpty() && before.isPresent()
+                && !edit.casMd5.equals(NacosItems.md5(reading.content(before.get().document())))) {
+            return false;
+        }
+        requireSecretsKept(releases.getRelease(caller, present.item()).content(), edit.content);
+        betas.start(caller, present, successor(present, edit), addresses);
+        return true;
     }
 
     /** Deletes the item of a name, if there is one. */
     public void remove(Caller caller, NamespaceName namespace, NacosName name) {
-        commit(caller, namespace, view -> {
+        Writer writer = Writer.of(caller, namespace, name, null);
+        betas.ending(caller, null, () -> commit(view -> {
             Document present = items.read(view, caller, namespace).find(name)
                     .orElseThrow(() -> new NoChangeException(true));
-            caller.require(Role.EDITOR, present.item().place());
-            return plan(view, caller, name, new ItemChange.Delete(present.item(), present.entry().version(), null),
+            writer.require(present.item());
+            return plan(view, writer, name, new ItemChange.Delete(present.item(), present.entry().version(), null),
                     ItemDetails.NONE);
-        });
+        }));
     }
 
-    private boolean commit(Caller caller, NamespaceName namespace, Function<ReadView, ChangePlan> planner) {
-        caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+    private boolean commit(Function<ReadView, ChangePlan> planner) {
         try {
             releases.commit(planner);
             return true;
@@ -80,26 +125,23 @@ public final class NacosPublisher {
         }
     }
 
-    private static ChangePlan create(ReadView view, Caller caller, NamespaceName namespace, Edit edit) {
+    private static ChangePlan create(ReadView view, Writer writer, NamespaceName namespace, Edit edit) {
         NacosType type = NacosType.find(edit.type, edit.name).orElse(NacosType.TEXT);
         ItemKey item = vacancy(view, namespace, edit.name, type.format());
-        caller.require(Role.EDITOR, item.place());
+        writer.require(item);
         Publication publication = typedOrText(type, edit.content);
-        return plan(view, caller, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
+        return plan(view, writer, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
                 type.details(edit.name, publication.format(), edit.description));
     }
 
-    private static ChangePlan replace(ReadView view, Caller caller, Reading reading, Document present, Edit edit) {
-        caller.require(Role.EDITOR, present.item().place());
+    private static ChangePlan replace(ReadView view, Writer writer, Reading reading, Document present, Edit edit) {
+        writer.require(present.item());
         if (!edit.casMd5.isEmpty() && !edit.casMd5.equals(NacosItems.md5(reading.content(present)))) {
             throw new NoChangeException(false);
         }
         NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
         DocumentFormat before = present.entry().format();
-        // No fallback to plain text here: applications would lose the properties that they read from it.
-        Publication publication = before == DocumentFormat.TEXT
-                ? typedOrText(type, edit.content)
-                : new Publication(type.format(), edit.content, null);
+        Publication publication = successor(present, edit);
         ItemDetails details = type.details(edit.name, publication.format(), edit.description);
         String stored = new ConfigView(view).getRelease(present.item()).content();
         if (publication.format() == before && publication.content().equals(stored)
@@ -107,9 +149,25 @@ public final class NacosPublisher {
             throw new NoChangeException(true);
         }
         requireSecretsKept(stored, edit.content);
-        return plan(view, caller, edit.name,
+        return plan(view, writer, edit.name,
                 new ItemChange.Publish(present.item(), publication, new Expectation.Version(present.entry().version())),
                 details);
+    }
+
+    /** A malformed document replaces only text, since applications would lose the properties that they read. */
+    private static Publication successor(Document present, Edit edit) {
+        NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
+        return present.entry().format() == DocumentFormat.TEXT || (type == NacosType.JSON && isArray(edit.content))
+                ? typedOrText(type, edit.content)
+                : new Publication(type.format(), edit.content, null);
+    }
+
+    private static boolean isArray(String content) {
+        try (JsonParser parser = JsonMapper.shared().createParser(content)) {
+            return parser.nextToken() == JsonToken.START_ARRAY && parser.skipChildren().nextToken() == null;
+        } catch (JacksonException e) {
+            return false;
+        }
     }
 
     /** Clients get secrets without their markers, so content that they edit and republish would expose them. */
@@ -144,14 +202,16 @@ public final class NacosPublisher {
         }
     }
 
-    private static ChangePlan plan(ReadView view, Caller caller, NacosName name, ItemChange change, ItemDetails added) {
+    private static ChangePlan plan(ReadView view, Writer writer, NacosName name, ItemChange change, ItemDetails added) {
         NamespaceName namespace = change.item().namespace();
-        NamespaceRules.requireNoReview(view, namespace);
+        if (!writer.ofDubbo) {
+            NamespaceRules.requireNoReview(view, namespace);
+        }
         List<Compare> compares = new ArrayList<>(List.of(NamespaceRules.unchanged(view, namespace)));
         name.items(namespace).forEach(item -> compares.add(ItemNotes.unchanged(view, item)));
         ItemDetails before = ItemNotes.read(view, change.item());
         ItemDetails after = before.with(added);
-        return new ChangePlan(caller.name(), List.of(change), compares,
+        return new ChangePlan(writer.caller.name(), List.of(change), compares,
                 _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)));
     }
 

@@ -15,9 +15,13 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.transfer.NacosName;
@@ -26,6 +30,7 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -60,7 +65,10 @@ class GitEditsTest extends GitFixture {
     void givesWhatAClientOfNacosCreatesAFileOfItsName() {
         follow(Edits.COMMIT, FILES);
         NacosPublisher nacos = new NacosPublisher(member.releases,
-                new NacosItems(local.store, new ConfigSecrets(vault)));
+                new NacosItems(local.store, new ConfigSecrets(vault)),
+                new NacosBetas(member.releases, new GrayReleases(local.store, member.releases,
+                        new ChangeSetPublisher(local.store, member.releases, local.clock),
+                        new DeliveryReports(local.store, "a", local.clock, new SimpleMeterRegistry()), local.clock)));
 
         Map.of("flags.json", "{}", "shop.yaml", "a: 1").forEach((id, content) -> nacos.publish(ADMIN, HERE,
                 new NacosPublisher.Edit(new NacosName(NacosName.DEFAULT_GROUP, id), content, "", "", "")));

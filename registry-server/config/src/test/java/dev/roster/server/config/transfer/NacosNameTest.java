@@ -12,8 +12,12 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayClient;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosItems.Document;
 import dev.roster.server.config.nacos.NacosItems.Reading;
@@ -21,6 +25,7 @@ import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.nacos.NacosPublisher.Edit;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.security.Role;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +40,10 @@ class NacosNameTest extends ImportFixture {
             "G/x", "DEFAULT_GROUP/G.x", "G/a:b", "G/a-b", "组/订单.yaml", "_/_", "G/" + "x".repeat(200));
 
     private final NacosItems items = new NacosItems(local.store, new ConfigSecrets(vault));
-    private final NacosPublisher publisher = new NacosPublisher(releases, items);
+    private final NacosPublisher publisher = new NacosPublisher(releases, items,
+            new NacosBetas(releases, new GrayReleases(local.store, releases,
+                    new ChangeSetPublisher(local.store, releases, local.clock),
+                    new DeliveryReports(local.store, "a", local.clock, new SimpleMeterRegistry()), local.clock)));
 
     @Test
     void storedNamesNeverChange() {

@@ -26,7 +26,7 @@ public final class Fields {
         this.json = json;
     }
 
-    static Fields of(HttpExchange exchange) {
+    static Fields of(HttpExchange exchange, Map<String, String> ofPath) {
         ObjectNode all = Json.object();
         try {
             exchange.form().forEach((name, values) -> all.put(name, values.getFirst()));
@@ -35,6 +35,7 @@ public final class Fields {
             // Its message has the whole query, and so the token.
             throw new InvalidArgumentException("parameters", null, "two hexadecimal digits after each percent sign");
         }
+        ofPath.forEach(all::put);
         return new Fields(all);
     }
 

@@ -27,7 +27,7 @@ class NacosPortConfiguration {
 
     @Bean
     Calls nacosServerCalls(Tickets tickets, ClusterView cluster) {
-        return new ServerCalls(tickets, () -> cluster.state().isReady());
+        return new ServerCalls(tickets, cluster);
     }
 
     @Bean

@@ -1,7 +1,11 @@
 package dev.roster.server.protocol.nacos;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.Namespaces;
+import dev.roster.server.feed.Namespaces.Label;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -16,10 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Namespaces in the open API. A Roster namespace exists while it has content, so create and delete are only checks. */
+/** Namespaces in the open API. */
 public final class NamespaceEndpoints implements Calls {
     private static final Operation READ = Operation.read("namespace.list").blocking();
-    private static final Operation CHECK = Operation.read("namespace.check").blocking();
+    private static final Operation LABEL = Operation.audited("namespace.label", "namespace.label").blocking();
+    private static final Operation REMOVE = Operation.audited("namespace.remove", "namespace.remove").blocking();
+    private static final int MAX_CHARACTERS = 256;
 
     // Types of a namespace.
     private static final int GLOBAL = 0;
@@ -47,22 +53,35 @@ public final class NamespaceEndpoints implements Calls {
             calls.add(call("GET", path, READ,
                     (caller, request) -> Responses.result(get(caller, request.namespace(), publicId))));
         });
+        calls.add(call("GET", "/v3/admin/core/namespace/check", READ, (caller, request) -> Responses
+                .result(namespaces.list(caller).names().contains(request.namespace()) ? 1 : 0)));
         return calls;
     }
 
     private List<Call<Response>> changes(String path, String newId, Response done) {
-        return List.of(call("POST", path, CHECK, (caller, request) -> {
-            caller.requireSomewhere(Role.EDITOR, request.namespace(), null);
+        BiFunction<Caller, Request, Response> label = (caller, request) -> {
+            Fields fields = request.fields();
+            String name = fields.has("namespaceShowName") ? "namespaceShowName" : "namespaceName";
+            namespaces.setLabel(caller, request.namespace(),
+                    new Label(request.tenant(), text(fields, name), text(fields, "namespaceDesc")));
             return done;
-        }).withTenant(fields -> fields.required(newId)), call("DELETE", path, CHECK, (caller, request) -> {
-            requireEmpty(caller, request.namespace());
-            return done;
-        }).withTenant(fields -> fields.required("namespaceId")));
+        };
+        return List.of(call("POST", path, LABEL, label).withTenant(fields -> fields.required(newId)),
+                call("PUT", path, LABEL, label), call("DELETE", path, REMOVE, (caller, request) -> {
+                    remove(caller, request.namespace());
+                    return done;
+                }).withTenant(fields -> fields.required("namespaceId")));
     }
 
-    private void requireEmpty(Caller caller, NamespaceName namespace) {
-        caller.requireSomewhere(Role.EDITOR, namespace, null);
-        if (namespaces.list(caller).names().contains(namespace)) {
+    private static String text(Fields fields, String name) {
+        if (fields.text(name).length() > MAX_CHARACTERS) {
+            throw new InvalidArgumentException(name, fields.text(name), "at most " + MAX_CHARACTERS + " characters");
+        }
+        return fields.text(name);
+    }
+
+    private void remove(Caller caller, NamespaceName namespace) {
+        if (!namespaces.remove(caller, namespace)) {
             throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
                     "Namespace " + namespace + " ends with its last service, item and key: remove those"));
         }
@@ -86,8 +105,10 @@ public final class NamespaceEndpoints implements Calls {
     private ObjectNode json(NamespaceName namespace, String publicId) {
         String tenant = tenants.tenant(namespace);
         boolean isPublic = tenant.equals(Tenants.PUBLIC);
-        return Json.object().put("namespace", isPublic ? publicId : tenant).put("namespaceShowName", tenant).put("type",
-                isPublic ? GLOBAL : CUSTOM);
+        Label label = namespaces.label(namespace).orElse(new Label(tenant, "", ""));
+        return Json.object().put("namespace", isPublic ? publicId : label.id())
+                .put("namespaceShowName", label.name().isEmpty() ? tenant : label.name())
+                .put("namespaceDesc", label.description()).put("type", isPublic ? GLOBAL : CUSTOM);
     }
 
     private static Call<Response> call(String method, String path, Operation operation,

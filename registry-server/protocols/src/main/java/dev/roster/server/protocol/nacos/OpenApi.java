@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class OpenApi implements HttpHandler {
     /** What all paths begin with. */
     public static final String ROOT = "/nacos";
+
+    /** The only paths with variables. */
+    private static final Pattern PROMETHEUS = Pattern.compile("(/prometheus/namespaceId)/([^/]+)(?:/service/([^/]+))?");
 
     private final CallPipeline gate;
     private final Tenants tenants;
@@ -36,12 +41,17 @@ public final class OpenApi implements HttpHandler {
     public void handle(HttpExchange exchange) {
         String whole = exchange.path();
         String path = whole.substring(ROOT.length(), whole.length() - (whole.endsWith("/") ? 1 : 0));
-        Call<Response> call = calls.get(exchange.method() + ' ' + path);
+        Matcher variables = PROMETHEUS.matcher(path);
+        Map<String, String> ofPath = variables.matches()
+                ? Map.of("namespaceId", variables.group(2), "service",
+                        Objects.requireNonNullElse(variables.group(3), ""))
+                : Map.of();
+        Call<Response> call = calls.get(exchange.method() + ' ' + (ofPath.isEmpty() ? path : variables.group(1)));
         if (call == null) {
             notServed(path).send(exchange);
             return;
         }
-        var _ = completedFuture(call).thenCompose(_ -> pass(call, exchange))
+        var _ = completedFuture(call).thenCompose(_ -> pass(call, exchange, ofPath))
                 .exceptionally(failure -> NacosError.reply(failure, gate.problem(failure), !path.startsWith("/v1/")))
                 .thenAccept(reply -> reply.send(exchange));
     }
@@ -55,8 +65,8 @@ public final class OpenApi implements HttpHandler {
                 : Responses.text("This path takes " + allowed).withStatus(405).withHeader("Allow", allowed);
     }
 
-    private CompletableFuture<Response> pass(Call<Response> call, HttpExchange exchange) {
-        Fields fields = Fields.of(exchange);
+    private CompletableFuture<Response> pass(Call<Response> call, HttpExchange exchange, Map<String, String> ofPath) {
+        Fields fields = Fields.of(exchange, ofPath);
         Operation operation = call.operation().apply(fields);
         Credentials credentials = operation.equals(ServerCalls.LOGIN)
                 ? password(fields)

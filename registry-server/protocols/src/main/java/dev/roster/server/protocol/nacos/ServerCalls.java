@@ -2,6 +2,7 @@ package dev.roster.server.protocol.nacos;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -14,7 +15,6 @@ import dev.roster.server.security.Tickets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Login, and the status that clients and probes wait for. */
@@ -26,13 +26,15 @@ public final class ServerCalls implements Calls {
     /** When clients log in again: a full restart voids all tickets, and older clients do not on a denial. */
     private static final int LOGIN_AGAIN_SECONDS = 30;
 
-    private final Tickets tickets;
-    private final BooleanSupplier ready;
+    /** The version of Nacos whose API is served. */
+    private static final String API_VERSION = "3.0.3";
 
-    /** Takes the member's readiness check. */
-    public ServerCalls(Tickets tickets, BooleanSupplier ready) {
+    private final Tickets tickets;
+    private final ClusterView cluster;
+
+    public ServerCalls(Tickets tickets, ClusterView cluster) {
         this.tickets = tickets;
-        this.ready = ready;
+        this.cluster = cluster;
     }
 
     @Override
@@ -50,6 +52,11 @@ public final class ServerCalls implements Calls {
                 });
         calls.add(status("/v1/ns/operator/metrics", () -> Responses.json(state())));
         calls.add(status("/v2/ns/operator/metrics", () -> Responses.result(state())));
+        calls.add(status("/v3/admin/ns/ops/metrics", () -> Responses.result(state())));
+        // The path that the maintainer client asks.
+        calls.add(status("/v3/admin/core/ops/readiness", () -> ifReady(Responses.result("ok"))));
+        calls.add(status("/v1/console/server/state", () -> Responses.json(server())));
+        calls.add(status("/v3/admin/core/state", () -> Responses.result(server())));
         return calls;
     }
 
@@ -66,14 +73,19 @@ public final class ServerCalls implements Calls {
     }
 
     private Response ifReady(Response well) {
-        if (!ready.getAsBoolean()) {
+        if (!cluster.state().isReady()) {
             throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member is not ready"));
         }
         return well;
     }
 
+    private Map<String, String> server() {
+        String mode = cluster.state().members().size() > 1 ? "cluster" : "standalone";
+        return Map.of("version", API_VERSION, "server", "Roster", "startup_mode", mode, "standalone_mode", mode);
+    }
+
     private Map<String, String> state() {
-        return Map.of("status", ready.getAsBoolean() ? "UP" : "DOWN");
+        return Map.of("status", cluster.state().isReady() ? "UP" : "DOWN");
     }
 
     private static Call<Response> status(String path, Supplier<Response> reply) {

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.port;
 
 import dev.roster.server.admission.AuthorizationHeader;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
@@ -19,6 +20,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.AsciiString;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -117,19 +119,29 @@ public final class HttpExchange implements Peer {
 
     /** Returns the parameters of the query; throws {@link IllegalArgumentException} if it is malformed. */
     public Map<String, List<String>> query() {
-        return parameters(rawQuery());
+        return parameters(rawQuery(), StandardCharsets.UTF_8);
     }
 
     /** Returns the parameters of the body, none if it is no form; throws {@link IllegalArgumentException} if it is malformed. */
     public Map<String, List<String>> form() {
         return AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(request), "application/x-www-form-urlencoded")
-                ? parameters(new String(body, StandardCharsets.UTF_8))
+                ? parameters(new String(body, charset()), charset())
                 : Map.of();
     }
 
+    private Charset charset() {
+        CharSequence declared = HttpUtil.getCharsetAsSequence(request);
+        String name = declared == null ? "UTF-8" : declared.toString().replace("\"", "").strip();
+        Charset charset = Charset.forName(name, null);
+        if (charset == null) {
+            throw new InvalidArgumentException("Content-Type", name, "a known charset, such as UTF-8");
+        }
+        return charset;
+    }
+
     /** Escapes '#', which the decoder would treat as the end. */
-    private static Map<String, List<String>> parameters(String text) {
-        return new QueryStringDecoder(text.replace("#", "%23"), StandardCharsets.UTF_8, false, MAX_PARAMETERS, true)
+    private static Map<String, List<String>> parameters(String text, Charset charset) {
+        return new QueryStringDecoder(text.replace("#", "%23"), charset, false, MAX_PARAMETERS, true)
                 .parameters();
     }
 

@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +61,7 @@ class ConfigEndpointsTest extends ServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"betaIps=127.0.0.1,400,gray release", "tag=a,400,gray release", "encryptedDataKey=k,400,plugin",
+    @CsvSource({"betaIps=here,400,IP addresses", "tag=a,400,gray release", "encryptedDataKey=k,400,plugin",
             "casMd5=0,409,md5"})
     void aRefusalChangesNothing(String more, int status, String word) {
         publish("a: 1", "");
@@ -171,6 +172,85 @@ class ConfigEndpointsTest extends ServerTest {
         await().atMost(PATIENCE).untilAsserted(
                 () -> assertThat(send(withToken(get("/api/v1/audit?action=config.publish"), token)).body())
                         .contains("item " + tenant + "/G.app"));
+    }
+
+    @Test
+    void aBetaIsAGrayReleaseThatCanBeReplacedStoppedAndPublished() {
+        publish("a: 1", "");
+        assertThat(publish("a: 2", "&betaIps=127.0.0.2").body()).isEqualTo("true");
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 1");
+
+        publish("a: 3", "&betaIps=127.0.0.2,127.0.0.1");
+        assertThat(publish("a: [", "").statusCode()).isGreaterThanOrEqualTo(400);
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 3");
+        assertThat(at(call("GET", V1, "&beta=true"), "/data/betaIps")).isEqualTo("127.0.0.2,127.0.0.1");
+        assertThat(at(call("DELETE", V1, "&beta=true"), "/data")).isEqualTo("true");
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 1");
+
+        publish("a: 4", "&betaIps=127.0.0.2");
+        publish("a: 4", "");
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 4");
+        assertThat(send(withToken(get(item + "/gray-releases"), token)).body()).contains("promoted");
+        assertThat(call("GET", "/v3/admin/cs/config/beta", "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void theHistoryHasWhatEachChangeReplaced() {
+        publish("a: 1", "");
+        publish("a: 2", "");
+        call("DELETE", V1, "");
+
+        assertThat(read(call("GET", "/v3/admin/cs/history/list", ""), JsonNode.class).findValuesAsString("opType"))
+                .containsExactly("D", "U", "I");
+        assertThat(IntStream.of(1, 2, 3).mapToObj(id -> at(call("GET", "/v1/cs/history", "&nid=" + id), "/content")))
+                .containsExactly("a: 1", "a: 1", "a: 2");
+        assertThat(at(call("GET", "/v2/cs/history/previous", "&id=1"), "/data/content")).isEqualTo("a: 2");
+        assertThat(call("GET", "/v2/cs/history", "&nid=4").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aJsonArrayReplacesAnObject() {
+        for (String content : List.of("%7B%7D", "%5B%5D", "%7B%7D")) {
+            assertThat(send(request("POST", V1, "dataId=rules.json&content=" + content)).body()).isEqualTo("true");
+        }
+        assertThat(send(request("POST", V1, "dataId=rules.json&content=%5B")).statusCode()).isGreaterThanOrEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK,200", "UTF-8,200", "no-such-charset,400"})
+    void aFormIsReadInItsCharset(String charset, int status) {
+        String form = "content=" + URLEncoder.encode("a: 订单", Charset.forName(charset, StandardCharsets.UTF_8));
+
+        assertThat(send(request("POST", V1, "group=G&dataId=app.yaml").POST(BodyPublishers.ofString(form))
+                .header("Content-Type", "application/x-www-form-urlencoded; charset=" + charset)).statusCode())
+                .isEqualTo(status);
+        assertThat(call("GET", V1, "").body()).isEqualTo(status == 200 ? "a: 订单" : "config data not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mapping | com.shop.Orders | orders,billing | 200
+            dubbo | com.shop.Orders:2.0.0::provider:orders | {} | 200
+            0123456789abcdef0123456789abcdef | orders | {} | 200
+            dubbo | com.shop.Orders:2.0.0:.condition-router | {} | 403
+            dubbo | com.shop.Orders:2.0.0::provider:x.configurators | {} | 403
+            dubbo | dubbo.properties | a | 403
+            mapping | orders.yaml | a | 403
+            DEFAULT_GROUP | orders | a | 403
+            """)
+    void dubbosGrantCoversItsMetadataAndNoRules(String group, String dataId, String content, int status) {
+        String query = "group=%s&dataId=%s&content=%s".formatted(group, dataId,
+                URLEncoder.encode(content, StandardCharsets.UTF_8));
+        useToken("\"role\": \"application\"");
+        HttpResponse<String> denied = send(request("POST", V1, query));
+        assertThat(denied.statusCode()).isEqualTo(403);
+        assertThat(denied.body().contains("items/dubbo:metadata")).isEqualTo(status == 200);
+
+        useToken("""
+                "grants": [{"namespace": "%s", "grants": [{"role": "application"},
+                  {"role": "editor", "kind": "items", "name": "dubbo:metadata"}]}]""".formatted(tenant));
+
+        assertThat(send(request("POST", V1, query)).statusCode()).isEqualTo(status);
     }
 
     private void useToken(String rights) {

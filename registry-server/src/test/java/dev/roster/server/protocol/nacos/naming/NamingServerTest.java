@@ -197,6 +197,49 @@ class NamingServerTest extends ServerTest {
         }
     }
 
+    @Test
+    void anUpdateOfAnAbsentInstanceHoldsForItsNextRegistration() throws InterruptedException {
+        String second = "/v1/ns/instance?serviceName=early&ip=127.0.0.1&port=2";
+        ok("POST", "/v1/ns/instance?serviceName=early&ip=127.0.0.1&port=1");
+
+        ok("PUT", second + "&enabled=false");
+        try (WireClient client = connect(adminToken())) {
+            register(client, "early", 2);
+            assertThat(ports("early")).containsExactly(1);
+
+            ok("DELETE", second);
+            register(client, "early", 2);
+            assertThat(ports("early")).containsExactly(1, 2);
+        }
+    }
+
+    @Test
+    void servesTargetsForPrometheusAndTheListOfServices() {
+        ok("POST", "/v1/ns/instance?serviceName=scraped&ip=127.0.0.1&port=7&metadata=a.b-c=1,9/x=2");
+        ok("PUT", "/v3/admin/ns/instance/partial?serviceName=scraped&ip=127.0.0.1&port=7&weight=3");
+
+        assertThat(tree(ok("GET", "/prometheus/namespaceId/nacos-naming/service/scraped?"))).isEqualTo(
+                tree("""
+                [{"targets": ["127.0.0.1:7"], "labels": {"__meta_clusterName": "DEFAULT", "a_b_c": "1", "_9_x": "2"}}]"""));
+        assertThat(http("GET", "/prometheus?", "").statusCode()).isEqualTo(403);
+        String list = "/v3/admin/ns/service/list?serviceNameParam=crape";
+        assertThat(tree(ok("GET", list)).at("/data/pageItems/0/healthyInstanceCount").asInt()).isOne();
+        assertThat(tree(ok("GET", list + "&withInstances=true"))
+                .at("/data/pageItems/0/clusterMap/DEFAULT/hosts/0/weight").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void aCreatedNamespaceExistsUntilItIsDeleted() {
+        String namespace = "/v3/admin/core/namespace?namespaceId=Made_1";
+        ok("POST", namespace + "&namespaceName=First");
+        ok("PUT", namespace + "&namespaceName=Second");
+        assertThat(ok("GET", namespace)).contains("\"namespace\":\"Made_1\"", "Second");
+
+        ok("DELETE", namespace);
+
+        assertThat(ok("GET", "/v3/admin/core/namespace/check?namespaceId=Made_1")).contains("\"data\":0");
+    }
+
     private WireClient connect(String token) throws InterruptedException {
         return new WireClient(port(Protocol.NACOS), token).setUp();
     }

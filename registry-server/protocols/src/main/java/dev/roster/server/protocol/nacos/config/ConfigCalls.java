@@ -3,6 +3,7 @@ package dev.roster.server.protocol.nacos.config;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.config.ItemSignals;
+import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.transfer.NacosName;
@@ -34,6 +35,7 @@ public final class ConfigCalls implements Calls {
     private static final int CONFLICT = 409;
 
     private final Configs configs;
+    private final BetaEndpoints betas;
     private final ItemSignals signals;
     private final Executor readers;
 
@@ -42,9 +44,11 @@ public final class ConfigCalls implements Calls {
      *
      * @param readers runs tasks that may block: one at a time for each call or pattern
      */
-    public ConfigCalls(NacosItems items, NacosPublisher publisher, ItemSignals signals, FairCpuExecutor heavy,
+    public ConfigCalls(NacosItems items, NacosPublisher publisher, NacosBetas betas, ItemSignals signals,
+            FairCpuExecutor heavy,
             Executor readers, MeterRegistry meters, CallPipeline gate) {
         this.configs = new Configs(items, publisher, heavy, readers, meters, gate);
+        this.betas = new BetaEndpoints(configs, betas);
         this.signals = signals;
         this.readers = readers;
     }
@@ -64,8 +68,10 @@ public final class ConfigCalls implements Calls {
 
     @Override
     public List<Call<Response>> endpoints() {
-        return Stream.concat(new ConfigEndpoints(configs).calls().stream(),
-                Stream.of(new LongPolls(configs, signals, readers).call())).toList();
+        return Stream
+                .of(new ConfigEndpoints(configs, betas).calls(), betas.calls(), new HistoryEndpoints(configs).calls(),
+                        List.of(new LongPolls(configs, signals, readers).call()))
+                .flatMap(List::stream).toList();
     }
 
     @Override

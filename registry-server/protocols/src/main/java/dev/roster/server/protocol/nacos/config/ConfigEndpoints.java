@@ -14,6 +14,7 @@ import dev.roster.server.protocol.nacos.Call;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
+import dev.roster.server.protocol.nacos.Paging;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.protocol.nacos.Responses;
 import dev.roster.server.protocol.port.Response;
@@ -37,16 +38,16 @@ final class ConfigEndpoints {
 
     private static final Operation SEARCH = Operation.read("config.search");
 
-    private static final int NOT_FOUND = 20_004;
+    static final int NOT_FOUND = 20_004;
     private static final int CONFLICT = 20_005;
 
-    private static final int DEFAULT_PAGE_SIZE = 100;
-    private static final int MAX_PAGE_SIZE = 10_000;
     private static final int MAX_PAGE_CHARACTERS = 2 * Publication.MAX_CONTENT_BYTES;
 
     private final Configs configs;
+    private final BetaEndpoints betas;
 
-    ConfigEndpoints(Configs configs) {
+    ConfigEndpoints(Configs configs, BetaEndpoints betas) {
+        this.betas = betas;
         this.configs = configs;
     }
 
@@ -64,7 +65,9 @@ final class ConfigEndpoints {
                 Call.http("GET", V3 + "/list", SEARCH, (caller, request) -> search(caller, request, Responses::result)),
                 publish(V1, Responses.json(true)), publish(V2, Responses.result(true)),
                 publish(V3, Responses.result(true)),
-                remove(V1, Responses.json(true)), remove(V2, Responses.result(true)),
+                remove(V1, Responses.json(true))
+                        .withOperation(fields -> fields.flag("beta", false) ? BetaEndpoints.STOP : Configs.REMOVE),
+                remove(V2, Responses.result(true)),
                 remove(V3, Responses.result(true)));
     }
 
@@ -79,12 +82,18 @@ final class ConfigEndpoints {
 
     private Call<Response> remove(String path, Response done) {
         return Call.http("DELETE", path, Configs.REMOVE, (caller, request) -> {
+            if (path.equals(V1) && request.fields().flag("beta", false)) {
+                return betas.stopV1(caller, request);
+            }
             configs.remove(caller, request);
             return completedFuture(done);
         });
     }
 
     private CompletableFuture<Response> getV1(Caller caller, Request request) {
+        if (request.fields().flag("beta", false)) {
+            return betas.getV1(caller, request);
+        }
         if (request.fields().has("search")) {
             return search(caller, request, Responses::json);
         }
@@ -126,14 +135,12 @@ final class ConfigEndpoints {
             }
         }
         NamePattern pattern = new NamePattern(request.tenant(), Configs.group(fields, "*"), fields.text("dataId", "*"));
-        int number = fields.number("pageNo", 1, Integer.MAX_VALUE, 1);
-        int size = fields.number("pageSize", 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
+        Paging paging = Paging.read(fields);
         return read(caller, request, GrayClient.UNKNOWN, reading -> {
             List<NacosName> names = reading.names(pattern::matches);
-            ObjectNode page = Json.object().put("totalCount", names.size()).put("pageNumber", number)
-                    .put("pagesAvailable", Math.ceilDiv(names.size(), size));
+            ObjectNode page = paging.head(names.size());
             fill(page.putArray("pageItems"), request, reading,
-                    names.stream().skip((number - 1L) * size).limit(size).flatMap(name -> reading.find(name).stream())
+                    paging.slice(names).flatMap(name -> reading.find(name).stream())
                             .toList());
             return form.apply(page);
         });
@@ -165,8 +172,9 @@ final class ConfigEndpoints {
     }
 
     /** Includes group and tenant under both their v1 and v3 field names. */
-    private static ObjectNode describe(Request request, Document found) {
-        return Json.object().put("dataId", found.name().dataId()).put("group", found.name().group())
+    static ObjectNode describe(Request request, Document found) {
+        return Json.object().put("id", Long.toString(found.entry().version()))
+                .put("dataId", found.name().dataId()).put("group", found.name().group())
                 .put("groupName", found.name().group())
                 .put("tenant", request.tenant()).put("namespaceId", request.tenant()).put("type", found.type().word())
                 .put("desc", found.details().description())

@@ -102,6 +102,10 @@ final class Configs {
     static NacosName name(Fields fields) {
         refuseVariant("tag", fields.text("tag"));
         refuseVariant("beta", fields.flag("beta", false) ? "true" : "");
+        return nameOfAnyVariant(fields);
+    }
+
+    static NacosName nameOfAnyVariant(Fields fields) {
         return new NacosName(group(fields, NacosName.DEFAULT_GROUP), fields.required("dataId"));
     }
 
@@ -203,7 +207,7 @@ final class Configs {
      * @return false if {@code casMd5} is not that of the content
      */
     boolean publish(Caller caller, Request request, Fields additions) {
-        for (String variant : List.of("tag", "betaIps", "grayName")) {
+        for (String variant : List.of("tag", "grayName")) {
             refuseVariant(variant, additions.text(variant, request.header(variant)));
         }
         if (additions.has("encryptedDataKey")) {
@@ -216,6 +220,12 @@ final class Configs {
         Lock turn = turns.get(Math.floorMod(Objects.hash(request.namespace(), edit.name()), TURNS));
         turn.lock();
         try {
+            String betaIps = additions.text("betaIps", request.header("betaIps"));
+            if (!betaIps.isBlank()) {
+                Reading reading = items.read(caller, request.namespace(), GrayClient.UNKNOWN).join();
+                List<String> addresses = Stream.of(betaIps.split(",")).map(String::strip).toList();
+                return inTurn(caller, () -> publisher.publishBeta(caller, reading, edit, addresses));
+            }
             return inTurn(caller, () -> publisher.publish(caller, request.namespace(), edit));
         } finally {
             turn.unlock();

@@ -2,6 +2,8 @@ package dev.roster.server.protocol.nacos.config;
 
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemSignals;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.cpu.FairCpuExecutor;
@@ -20,10 +22,11 @@ import org.springframework.context.annotation.Configuration;
 class NacosConfigConfiguration {
 
     @Bean
-    Calls nacosConfigCalls(NacosItems items, ConfigReleases releases, ItemSignals signals,
+    Calls nacosConfigCalls(NacosItems items, ConfigReleases releases, GrayReleases grays, ItemSignals signals,
             FairCpuExecutor heavy, MeterRegistry meters, CallPipelines gates) {
         ThreadFactory readers = Thread.ofVirtual().name("nacos-config").factory();
-        return new ConfigCalls(items, new NacosPublisher(releases, items), signals, heavy,
+        NacosBetas betas = new NacosBetas(releases, grays);
+        return new ConfigCalls(items, new NacosPublisher(releases, items, betas), betas, signals, heavy,
                 task -> readers.newThread(task).start(), meters, gates.of(Protocol.NACOS));
     }
 }

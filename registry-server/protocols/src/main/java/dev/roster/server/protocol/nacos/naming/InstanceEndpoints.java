@@ -60,14 +60,15 @@ public final class InstanceEndpoints implements Calls {
             calls.add(api.change("POST", "/instance", REGISTER,
                     (caller, request) -> register(caller, request, request.fields())));
             calls.add(api.change("DELETE", "/instance", DEREGISTER, this::deregister));
-            calls.add(api.change("PUT", "/instance", UPDATE, this::update));
-            calls.add(api.change("PATCH", "/instance", UPDATE, this::update));
+            calls.add(api.change("PUT", "/instance", UPDATE, (caller, request) -> update(caller, request, true)));
+            calls.add(api.change("PATCH", "/instance", UPDATE, this::patch));
             calls.add(api.call("GET", "/instance", Operation.read("instance.get"), this::get));
         }
         for (String root : List.of("/v1/ns", "/v2/ns")) {
             calls.add(Call.http("PUT", root + "/instance/beat", BEAT, this::beat)
                     .withOperation(fields -> fields.has("beat") ? REGISTER : BEAT));
         }
+        calls.add(Generation.V3_ADMIN.change("PUT", "/instance/partial", UPDATE, this::patch));
         calls.add(Generation.V1.call("GET", "/instance/list", LIST, this::list));
         calls.add(Generation.V2.call("GET", "/instance/list", LIST, this::list));
         calls.add(Generation.V3_ADMIN.call("GET", "/instance/list", LIST.blocking(), this::listWithDisabled));
@@ -83,10 +84,10 @@ public final class InstanceEndpoints implements Calls {
         NacosInstance instance = NacosInstance.read(GroupedName.read(request.fields()), described);
         InstanceKey key = key(request, described);
         if (!described.flag("ephemeral", true)) {
-            catalog.merge(caller, key, instance::persistent);
+            instance.register(catalog, caller, key, instance::persistent);
             return;
         }
-        catalog.merge(caller, key, instance::beating);
+        instance.register(catalog, caller, key, instance::beating);
         if (instance.healthy()) {
             reportBeat(caller, key);
         }
@@ -96,11 +97,18 @@ public final class InstanceEndpoints implements Calls {
         catalog.deregisterIf(caller, key(request, request.fields()), _ -> true);
     }
 
-    private void update(Caller caller, Request request) {
+    private void patch(Caller caller, Request request) {
+        update(caller, request, false);
+    }
+
+    private void update(Caller caller, Request request, boolean mayWait) {
         InstanceKey key = key(request, request.fields());
         try {
             catalog.amend(caller, key, present -> NacosInstance.updated(present, request.fields()));
         } catch (InstanceNotFoundException e) {
+            if (mayWait && catalog.deferredUpdates().put(caller, key, NacosInstance.deferred(request.fields()))) {
+                return;
+            }
             throw new NacosError(ProblemKind.INSTANCE_NOT_FOUND, INSTANCE_NOT_FOUND,
                     "No client of Nacos has registered " + key);
         }

@@ -134,7 +134,7 @@ public final class Lookups {
     }
 
     /** Nacos counts only the requested clusters, and its threshold is inclusive. */
-    private static boolean protects(double threshold, List<RegisteredInstance> enabled) {
+    static boolean protects(double threshold, List<RegisteredInstance> enabled) {
         return threshold > 0 && !enabled.isEmpty()
                 && enabled.stream().filter(instance -> instance.status().isHealthy()).count() <= threshold
                         * enabled.size();

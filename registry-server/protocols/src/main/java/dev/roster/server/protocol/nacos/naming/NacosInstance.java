@@ -20,8 +20,11 @@ import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.Traits;
+import dev.roster.server.security.Caller;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +34,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -135,6 +140,33 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
         Map<String, String> details = new HashMap<>(origin.details());
         details.putIfAbsent(BEFORE_UPDATE, before.fingerprint());
         return before.with(update).registration(present.registration().ttl(), present.registration().checks(), details);
+    }
+
+    /** Validates an update, and returns the text in which it waits for its instance. */
+    static String deferred(Fields update) {
+        NacosInstance valid = read(GroupedName.read(update), update);
+        var _ = valid.persistent(null);
+        return new String(Json.bytes(Map.of("weight", update.text("weight"), "enabled",
+                update.text("enabled", update.text("enable")), "metadata", valid.metadata)), StandardCharsets.UTF_8);
+    }
+
+    /** Registers it in one of the forms below, with an update that has waited for it. */
+    void register(ServiceCatalog catalog, Caller caller, InstanceKey key,
+            Function<@Nullable RegisteredInstance, Registration> form) {
+        String waiting = catalog.deferredUpdates().find(key).orElse(null);
+        catalog.merge(caller, key, present -> {
+            Registration own = form.apply(present);
+            if (waiting == null || present != null) {
+                return own;
+            }
+            Map<String, String> details = new HashMap<>(Objects.requireNonNull(own.origin()).details());
+            details.put(BEFORE_UPDATE, fingerprint());
+            return with(new Fields(JsonMapper.shared().readTree(waiting))).registration(own.ttl(), own.checks(),
+                    details);
+        });
+        if (waiting != null) {
+            catalog.deferredUpdates().remove(key);
+        }
     }
 
     /** Returns its registration for as long as a connection lasts. */

@@ -85,6 +85,11 @@ class NacosNamingConfiguration {
     }
 
     @Bean
+    Calls nacosPrometheusEndpoints(Lookups lookups, Namespaces namespaces) {
+        return new PrometheusEndpoints(lookups, namespaces);
+    }
+
+    @Bean
     Calls nacosNamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
         return new NamespaceEndpoints(namespaces, tenants);
     }

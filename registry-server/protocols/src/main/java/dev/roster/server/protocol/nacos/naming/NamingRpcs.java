@@ -101,7 +101,7 @@ public final class NamingRpcs implements Calls {
                 request.fields().object("instance"));
         InstanceKey key = instance.address().key(writable(caller, request));
         if (registers(request.fields())) {
-            catalog.merge(caller, key, instance::persistent);
+            instance.register(catalog, caller, key, instance::persistent);
         } else {
             catalog.deregisterIf(caller, key, _ -> true);
         }

@@ -126,7 +126,8 @@ final class Registrant {
     }
 
     private void register(Held held) {
-        catalog.merge(held.caller, held.key, present -> held.instance.connected(connection.id(), present));
+        held.instance.register(catalog, held.caller, held.key,
+                present -> held.instance.connected(connection.id(), present));
     }
 
     private void remove(Held held) {

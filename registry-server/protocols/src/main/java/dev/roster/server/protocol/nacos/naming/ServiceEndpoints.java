@@ -1,5 +1,7 @@
 package dev.roster.server.protocol.nacos.naming;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.protocol.Operation;
@@ -8,9 +10,11 @@ import dev.roster.server.protocol.nacos.Calls;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.NacosError;
+import dev.roster.server.protocol.nacos.Paging;
 import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.protocol.nacos.Tenants;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
 import dev.roster.server.registry.index.IndexedService;
@@ -58,6 +62,7 @@ public final class ServiceEndpoints implements Calls {
                 .forEach((api, field) -> calls.add(api.call("GET", "/service/list", LIST,
                         (caller, request) -> lookups.page(caller, request).thenApply(
                                 page -> Json.object().put("count", page.count()).putPOJO(field, page.names())))));
+        calls.add(Generation.V3_ADMIN.call("GET", "/service/list", LIST, this::search));
         return calls;
     }
 
@@ -102,19 +107,55 @@ public final class ServiceEndpoints implements Calls {
 
     private CompletableFuture<ObjectNode> get(Caller caller, Request request) {
         Query query = Query.read(caller, request);
+        return lookups.current(caller, request)
+                .thenApply(snapshot -> detail(request, query.find(snapshot).orElseThrow(() -> missing(query)), false));
+    }
+
+    private static ObjectNode detail(Request request, IndexedService service, boolean withInstances) {
         String tenant = request.tenant().isEmpty() ? Tenants.PUBLIC : request.tenant();
-        return lookups.current(caller, request).thenApply(snapshot -> {
-            ServiceDefinition definition = query.find(snapshot).orElseThrow(() -> missing(query)).definition();
-            Map<String, String> metadata = new TreeMap<>(definition.metadata());
-            metadata.remove(GroupedName.ENTRY);
-            // The field names for tenant and name differ between generations.
-            return Json.object().put("namespaceId", tenant).put("namespace", tenant)
-                    .put("groupName", query.service().group())
-                    .put("name", query.service().name()).put("serviceName", query.service().name())
-                    .put("ephemeral", !definition.persistent())
-                    .put("protectThreshold", definition.protectionThreshold()).putPOJO("metadata", metadata)
-                    .putPOJO("selector", Map.of("type", "none"));
-        });
+        GroupedName name = GroupedName.of(service);
+        ServiceDefinition definition = service.definition();
+        Map<String, String> metadata = new TreeMap<>(definition.metadata());
+        metadata.remove(GroupedName.ENTRY);
+        ObjectNode clusters = Json.object();
+        for (RegisteredInstance instance : service.instances()) {
+            String cluster = NacosInstance.Address.of(instance).cluster();
+            ObjectNode json = clusters.withObjectProperty(cluster).put("clusterName", cluster);
+            if (withInstances) {
+                json.withArrayProperty("hosts").add(Lookups.json(instance));
+            }
+        }
+        // The field names for tenant and name differ between generations.
+        return Json.object().put("namespaceId", tenant).put("namespace", tenant).put("groupName", name.group())
+                .put("name", name.name()).put("serviceName", name.name()).put("ephemeral", !definition.persistent())
+                .put("protectThreshold", definition.protectionThreshold()).putPOJO("metadata", metadata)
+                .putPOJO("selector", Map.of("type", "none")).set("clusterMap", clusters);
+    }
+
+    private CompletableFuture<ObjectNode> search(Caller caller, Request request) {
+        Fields fields = request.fields();
+        boolean withEmpty = !fields.flag("ignoreEmptyService", false);
+        boolean withInstances = fields.flag("withInstances", false);
+        List<IndexedService> found = RegistryIndex
+                .await(lookups.index(caller, request.namespace()).linearizable(caller))
+                .services().stream().filter(service -> {
+                    GroupedName name = GroupedName.of(service);
+                    return (withEmpty || service.hasInstances()) && name.group().contains(fields.text("groupNameParam"))
+                            && name.name().contains(fields.text("serviceNameParam"));
+                }).toList();
+        return completedFuture(Paging.read(fields).of(found,
+                service -> withInstances ? detail(request, service, true) : summary(service)));
+    }
+
+    private static ObjectNode summary(IndexedService service) {
+        GroupedName name = GroupedName.of(service);
+        List<RegisteredInstance> all = service.instances();
+        return Json.object().put("name", name.name()).put("groupName", name.group()).put("ipCount", all.size())
+                .put("clusterCount",
+                        all.stream().map(one -> NacosInstance.Address.of(one).cluster()).distinct().count())
+                .put("healthyInstanceCount", all.stream().filter(one -> one.status().isHealthy()).count())
+                .put("triggerFlag", Boolean.toString(Lookups.protects(service.definition().protectionThreshold(),
+                        all.stream().filter(one -> one.status().isMeantToServe()).toList())));
     }
 
     private Optional<IndexedService> findToChange(Caller caller, Query query) {
