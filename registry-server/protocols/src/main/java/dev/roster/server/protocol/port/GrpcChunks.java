@@ -52,15 +52,16 @@ public final class GrpcChunks {
         return false;
     }
 
-    /** Writes the next bytes of the message. The array must not be modified afterwards. */
-    public void write(byte[] chunk) {
-        ByteBuf data = Unpooled.wrappedBuffer(prefix, chunk);
+    /** Writes the next bytes of the message. They must not be modified until it is ready again. */
+    public void write(ByteBuffer chunk) {
+        ByteBuf data = Unpooled.wrappedBuffer(ByteBuffer.wrap(prefix), chunk);
+        int bytes = data.readableBytes();
         prefix = new byte[0];
         writing = true;
-        connection.hold(chunk.length);
+        connection.hold(bytes);
         http2.encoder().writeData(context, call.streamId(), data, 0, false, context.newPromise())
                 .addListener(written -> {
-                    connection.release(chunk.length);
+                    connection.release(bytes);
                     if (written.isSuccess()) {
                         writing = false;
                         call.signalReady();

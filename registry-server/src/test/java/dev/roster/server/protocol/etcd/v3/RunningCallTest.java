@@ -20,6 +20,7 @@ import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import io.grpc.Status;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -366,8 +367,8 @@ class RunningCallTest extends ServerTest {
         }
 
         @Override
-        public void write(byte[] chunk) {
-            written += chunk.length;
+        public void write(ByteBuffer chunk) {
+            written += chunk.remaining();
         }
 
         @Override

@@ -8,6 +8,7 @@ import com.google.protobuf.WireFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -22,7 +23,7 @@ abstract sealed class ChunkEncoder {
     /** A chunk ends once it has this size. Smaller messages are encoded in one step. */
     static final int CHUNK_BYTES = 64 * 1024;
 
-    final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    final Output output = new Output();
 
     /** The remaining steps at each level of nesting, innermost first. */
     private final Deque<Iterator<Step>> levels = new ArrayDeque<>();
@@ -31,8 +32,14 @@ abstract sealed class ChunkEncoder {
         void run() throws IOException;
     }
 
-    /** Returns the next chunk, which is empty after the last. */
-    final byte[] next() {
+    static final class Output extends ByteArrayOutputStream {
+        ByteBuffer view() {
+            return ByteBuffer.wrap(buf, 0, count);
+        }
+    }
+
+    /** Returns the next chunk, which is empty after the last. It overwrites the previous one. */
+    final ByteBuffer next() {
         output.reset();
         try {
             while (output.size() < CHUNK_BYTES && !levels.isEmpty()) {
@@ -46,7 +53,7 @@ abstract sealed class ChunkEncoder {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return output.toByteArray();
+        return output.view();
     }
 
     /** Puts steps before all that remain. */

@@ -3,6 +3,7 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.Message;
 import dev.roster.server.protocol.Limit;
 import io.grpc.Status;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -50,11 +51,11 @@ final class ChunkedResponse {
         if (!transport.isReady()) {
             return;
         }
-        byte[] chunk = encoder.next();
-        if (chunk.length == 0) {
+        ByteBuffer chunk = encoder.next();
+        if (chunk.remaining() == 0) {
             call.close(Status.OK);
         } else {
-            bytesInPeriod += chunk.length;
+            bytesInPeriod += chunk.remaining();
             transport.write(chunk);
             proceed();
         }

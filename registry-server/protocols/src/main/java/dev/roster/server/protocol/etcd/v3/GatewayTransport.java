@@ -5,6 +5,7 @@ import dev.roster.server.protocol.Peer;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.security.Credentials;
 import io.grpc.Status;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -103,8 +104,10 @@ final class GatewayTransport<Q extends Message> implements Transport {
     }
 
     @Override
-    public void write(byte[] chunk) {
-        exchange.write(chunk);
+    public void write(ByteBuffer chunk) {
+        byte[] copy = new byte[chunk.remaining()];
+        chunk.get(copy);
+        exchange.write(copy);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +127,7 @@ final class GrpcTransport implements Transport {
     }
 
     @Override
-    public void write(byte[] chunk) {
+    public void write(ByteBuffer chunk) {
         Objects.requireNonNull(chunks).write(chunk);
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.Credentials;
 import io.grpc.Status;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The transport of one call: gRPC or the gateway. Confined to the connection's thread. */
@@ -32,7 +33,8 @@ interface Transport {
     /** Begins the only response of a call, whose chunks are to be {@linkplain #write written} while it is ready. */
     ChunkEncoder beginChunks(Message response);
 
-    void write(byte[] chunk);
+    /** Sends a chunk, whose bytes may be overwritten once the transport is ready again. */
+    void write(ByteBuffer chunk);
 
     /** Ends the call. Nothing is sent after it. */
     void close(Status status);

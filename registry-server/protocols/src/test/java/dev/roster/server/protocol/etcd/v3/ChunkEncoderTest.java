@@ -10,6 +10,7 @@ import dev.roster.etcd.ResponseHeader;
 import dev.roster.etcd.ResponseOp;
 import dev.roster.etcd.TxnResponse;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +38,9 @@ class ChunkEncoderTest {
 
     private static byte[] joined(ChunkEncoder encoder, int unsplitBytes) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (byte[] chunk = encoder.next(); chunk.length > 0; chunk = encoder.next()) {
-            assertThat(chunk.length).isLessThan(3 * ChunkEncoder.CHUNK_BYTES + unsplitBytes);
-            all.writeBytes(chunk);
+        for (ByteBuffer chunk = encoder.next(); chunk.remaining() > 0; chunk = encoder.next()) {
+            assertThat(chunk.remaining()).isLessThan(3 * ChunkEncoder.CHUNK_BYTES + unsplitBytes);
+            all.writeBytes(ByteString.copyFrom(chunk).toByteArray());
         }
         return all.toByteArray();
     }
