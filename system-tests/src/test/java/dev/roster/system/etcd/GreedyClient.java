@@ -1,5 +1,6 @@
 package dev.roster.system.etcd;
 
+import com.google.protobuf.Int32Value;
 import com.google.protobuf.Message;
 import dev.roster.etcd.EmptyRequest;
 import dev.roster.etcd.WatchResponse;
@@ -13,9 +14,13 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** One connection of gRPC that opens any number of calls, and reads only as many responses as it is told to. */
 final class GreedyClient implements AutoCloseable {
@@ -28,8 +33,12 @@ final class GreedyClient implements AutoCloseable {
     private final String token;
 
     GreedyClient(int port, String token) {
+        this(port, token, WINDOW_BYTES);
+    }
+
+    GreedyClient(int port, String token, int windowBytes) {
         this.channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().directExecutor().disableRetry()
-                .flowControlWindow(WINDOW_BYTES).maxInboundMessageSize(Integer.MAX_VALUE).build();
+                .flowControlWindow(windowBytes).maxInboundMessageSize(Integer.MAX_VALUE).build();
         this.token = token;
     }
 
@@ -38,7 +47,7 @@ final class GreedyClient implements AutoCloseable {
         Marshaller<Message> any = ProtoUtils.<Message>marshaller(EmptyRequest.getDefaultInstance());
         Marshaller<Message> responses = method.endsWith("/Watch")
                 ? ProtoUtils.<Message>marshaller(WatchResponse.getDefaultInstance())
-                : any;
+                : new Sizes();
         Call opened = new Call(
                 channel.newCall(MethodDescriptor.newBuilder(any, responses).setType(MethodType.BIDI_STREAMING)
                         .setFullMethodName(method).build(), CallOptions.DEFAULT));
@@ -60,10 +69,28 @@ final class GreedyClient implements AutoCloseable {
         channel.shutdownNow();
     }
 
+    /** Reads only the size of a response: parsing large ones would take more CPU time than serving them. */
+    private static final class Sizes implements Marshaller<Message> {
+        @Override
+        public InputStream stream(Message message) {
+            return message.toByteString().newInput();
+        }
+
+        @Override
+        public Message parse(InputStream stream) {
+            try {
+                return Int32Value.of(stream.available());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
     /** A call under way. Of responses it keeps numbers only. */
     static final class Call extends ClientCall.Listener<Message> {
         final AtomicInteger responses = new AtomicInteger();
         final AtomicInteger events = new AtomicInteger();
+        final AtomicLong bytes = new AtomicLong();
         private final CompletableFuture<Status> end = new CompletableFuture<>();
         private final ClientCall<Message, Message> call;
 
@@ -98,6 +125,7 @@ final class GreedyClient implements AutoCloseable {
         @Override
         public void onMessage(Message response) {
             events.addAndGet(response instanceof WatchResponse watched ? watched.getEventsCount() : 0);
+            bytes.addAndGet(response instanceof Int32Value size ? size.getValue() : 0);
             responses.incrementAndGet();
         }
 
