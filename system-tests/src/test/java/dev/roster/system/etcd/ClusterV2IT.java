@@ -67,6 +67,10 @@ class ClusterV2IT {
 
             cluster.members().stream().filter(member -> !member.equals(leader)).toList().getLast().kill();
             assertThat(survivor.http("GET", "/health", "").statusCode()).isEqualTo(503);
+            assertThat(survivor.http("GET", "/readyz", ""))
+                    .matches(probe -> probe.statusCode() == 503 && probe.body().contains("[-]linearizable_read"));
+            assertThat(List.of("/livez", "/health?serializable=true"))
+                    .allMatch(path -> survivor.http("GET", path, "").statusCode() == 200);
         }
     }
 

@@ -116,7 +116,7 @@ class EtcdctlAdminIT {
             t.mask("Member +<id> updated in cluster +\\w+", "Member <id> updated");
             t.mask("(\"(?:dbSize|dbSizeInUse|raftIndex|raftTerm|raftAppliedIndex)\":)[1-9]\\d*", "$1<n>");
             t.mask("(?m)(<address>, )\\d+$", "$1<hash>");
-            t.mask("3\\.4\\.\\d+", "3.4");
+            t.mask("3\\.[46]\\.\\d+", "<version>");
             asAdmin(t, "member list -w json", "member add other --learner --peer-urls=" + peer,
                     "member update " + id + " --peer-urls=" + peer,
                     "member update 1 --peer-urls=" + peer, "member promote " + id, "member promote 1",

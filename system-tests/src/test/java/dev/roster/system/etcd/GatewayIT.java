@@ -151,6 +151,8 @@ class GatewayIT {
             t.mask("\":(\\[?)(\"[^\"]*\"|\\d+)", "\":$1<value>");
             post(t, "kv/put", "{'key':<hashed>}");
             post(t, "cluster/member/list", "{}");
+            // The fields that etcd 3.6 added.
+            t.mask(",\"storageVersion\":.*\"downgradeInfo\":\\{}", "");
             post(t, "maintenance/status", "{}");
             post(t, "maintenance/hash", "{}");
             post(t, "maintenance/alarm", "{}");

@@ -34,6 +34,8 @@ class HttpV2IT {
     @Test
     void answersProbesAndOddRequestsAlike(SideBySide both) {
         assertThat(both.assertSame(t -> {
+            // Roster reports etcd 3.6; EtcdV2Test has the exact response.
+            t.mask("\"3\\.[46]\\.\\d+\"(,\"storage\":\"3.6.0\")?", "<version>");
             for (String path : List.of("/health", "/version", "/v2/machines", "/v2/members/x", "/v2/keysfoo",
                     "/v2/bogus", "/health/x", "/v2/stats")) {
                 t.http("GET", path, "");

@@ -86,6 +86,10 @@ class KubernetesIT {
                 () -> assertThat(roster.series("roster_protocol_calls_seconds_count"))
                         .anyMatch(line -> line.contains("\"kv.compact\"") && line.contains("\"done\"")));
         HttpsClient.eventually("the API server is ready", () -> kubernetes.send("GET", "/readyz", ""));
+        assertThat(kubernetes.send("GET", "/metrics", "").lines())
+                .as("lists from the watch cache, which need a recent version of etcd")
+                .anyMatch(line -> line.startsWith("apiserver_watch_cache_consistent_read_total")
+                        && line.contains("fallback=\"false\"") && line.contains("success=\"true\""));
         kubernetes.assertRunning();
         assertNothingWasRejected();
     }

@@ -61,7 +61,12 @@ public final class KeyQuota {
     public KeyQuota(Store store, LongSupplier stateBytes, long stateLimit) {
         this.store = store;
         this.stateBytes = stateBytes;
-        this.ceiling = stateLimit - stateLimit / 4;
+        this.ceiling = ceiling(stateLimit);
+    }
+
+    /** Returns the size from which a store with this maximum size takes no more keys. */
+    public static long ceiling(long stateLimit) {
+        return stateLimit - stateLimit / 4;
     }
 
     /** Returns whether the store has no more room for keys. */

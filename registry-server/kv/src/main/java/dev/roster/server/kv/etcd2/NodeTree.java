@@ -141,6 +141,11 @@ public final class NodeTree implements AutoCloseable {
         return store.linearizableView().thenApply(view -> TreeView.of(keys, view).head().index());
     }
 
+    /** Returns the index that this member's replica has reached. */
+    public long index() {
+        return TreeView.of(keys, store.view()).head().index();
+    }
+
     /** Removes nodes that are due, and waits for that. For the leader of the given term; calls must not overlap. */
     public void expire(long term) {
         expiry.round(term);

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdMembers {
 
     /** The etcd version that members report. Clients select calls and paths by it, so it is not Roster's own. */
-    public static final String VERSION = "3.4.23";
+    public static final String VERSION = "3.6.5";
+
+    /** What etcd reports as the version of its cluster and of its storage: {@link #VERSION} without the patch level. */
+    public static final String CLUSTER_VERSION = "3.6.0";
 
     private static final Pattern URL = Pattern.compile("(https?|unixs?)://[^/\\s]+:\\d+");
 

@@ -49,6 +49,23 @@ class EtcdV2Test extends ServerTest {
         assertThat(send(request("GET", path, "")).statusCode()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /version                                   | 200 | {"etcdserver":"3.6.5","etcdcluster":"3.6.0","storage":"3.6.0"}
+            /health?serializable=true&exclude=NOSPACE  | 200 | {"health":"true"}
+            /livez                                     | 200 | ok
+            /readyz                                    | 200 | ok
+            /readyz?verbose&exclude=linearizable_read  | 200 | [+]non_learner ok [+]serializable_read ok ok
+            /readyz/linearizable_read?verbose          | 200 | [+]linearizable_read ok ok
+            /livez/non_learner                         | 404 | 404 page not found
+            """)
+    void servesTheProbesOfEtcd36(String path, int status, String body) {
+        HttpResponse<String> response = send(request("GET", path, ""));
+
+        assertThat(response.body()).isEqualToNormalizingWhitespace(body);
+        assertThat(response.statusCode()).isEqualTo(status);
+    }
+
     @Test
     void leavesAdministrationToAdmins() {
         String editor = issue(Role.EDITOR).secret();

@@ -56,6 +56,8 @@ public final class EtcdV2 {
                 exactly("/v2/stats/self", stats::self),
                 exactly("/v2/stats/leader", stats::leader),
                 exactly("/health", probes::health),
+                below("/livez", probes::live),
+                below("/readyz", probes::ready),
                 exactly("/version", probes::version),
                 exactly("/metrics", probes::metrics)));
     }

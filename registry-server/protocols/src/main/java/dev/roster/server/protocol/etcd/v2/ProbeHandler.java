@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** {@code /health}, {@code /version} and {@code /metrics}, which probes and tools of both versions ask without credentials. */
+/** The health checks, {@code /version} and {@code /metrics}, which probes and tools of both versions ask without credentials. */
 final class ProbeHandler {
 
     private static final Operation HEALTH = Operation.read("health").open();
@@ -39,17 +43,59 @@ final class ProbeHandler {
     void health(HttpExchange exchange) {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, HEALTH,
-                    _ -> isHealthy()
-                            ? Responses.text(200, "{\"health\":\"true\"}")
-                            : Responses.text(503, "{\"health\":\"false\"}\n"));
+                    _ -> (parameters(exchange).contains("serializable=true")
+                            ? readsReplica()
+                            : isHealthy())
+                                    ? Responses.text(200, "{\"health\":\"true\"}")
+                                    : Responses.text(503, "{\"health\":\"false\"}\n"));
         }
+    }
+
+    void live(HttpExchange exchange, String check) {
+        probe(exchange, check, Map.of("serializable_read", this::readsReplica));
+    }
+
+    void ready(HttpExchange exchange, String check) {
+        probe(exchange, check, Map.of("serializable_read", this::readsReplica, "linearizable_read", this::isHealthy,
+                "non_learner", this::isVoter));
+    }
+
+    private void probe(HttpExchange exchange, String check, Map<String, BooleanSupplier> checks) {
+        if (Calls.allows(exchange, "GET")) {
+            calls.answer(exchange, HEALTH, _ -> report(checks, check, parameters(exchange)));
+        }
+    }
+
+    /** Runs the named check, or with an empty name all that the query does not exclude. */
+    private static Response report(Map<String, BooleanSupplier> checks, String name, List<String> query) {
+        Map<String, BooleanSupplier> chosen = new TreeMap<>(checks);
+        if (name.isEmpty()) {
+            chosen.keySet().removeIf(check -> query.contains("exclude=" + check));
+        } else if (checks.containsKey(name)) {
+            chosen.keySet().retainAll(List.of(name));
+        } else {
+            return Responses.text(404, "404 page not found\n");
+        }
+        StringBuilder lines = new StringBuilder();
+        boolean allPass = true;
+        for (var check : chosen.entrySet()) {
+            boolean passes = check.getValue().getAsBoolean();
+            lines.append(passes ? "[+]" : "[-]").append(check.getKey()).append(passes ? " ok\n" : " failed\n");
+            allPass &= passes;
+        }
+        boolean verbose = query.stream().anyMatch(one -> one.equals("verbose") || one.startsWith("verbose="));
+        return allPass
+                ? Responses.text(200, (verbose ? lines : "") + "ok\n")
+                : Responses.text(503, lines.toString());
     }
 
     void version(HttpExchange exchange) {
         if (Calls.allows(exchange, "GET")) {
             calls.answer(exchange, VERSION,
                     _ -> Responses.json(200,
-                            Json.object().put("etcdserver", EtcdMembers.VERSION).put("etcdcluster", "3.4.0")));
+                            Json.object().put("etcdserver", EtcdMembers.VERSION)
+                                    .put("etcdcluster", EtcdMembers.CLUSTER_VERSION)
+                                    .put("storage", EtcdMembers.CLUSTER_VERSION)));
         }
     }
 
@@ -65,6 +111,21 @@ final class ProbeHandler {
                                         .orElse(""));
             });
         }
+    }
+
+    /** Not decoded, so that a malformed one cannot fail a probe. Those that count need no escapes. */
+    private static List<String> parameters(HttpExchange exchange) {
+        return List.of(exchange.rawQuery().split("&", -1));
+    }
+
+    /** Needs no leader, so that a liveness probe does not restart members after quorum loss. */
+    private boolean readsReplica() {
+        return tree.index() >= 0;
+    }
+
+    private boolean isVoter() {
+        ClusterView.ClusterState state = cluster.state();
+        return state.members().stream().anyMatch(one -> one.id().equals(state.member()) && one.voter());
     }
 
     private boolean isHealthy() {

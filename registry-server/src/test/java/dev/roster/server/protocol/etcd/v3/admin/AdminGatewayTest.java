@@ -30,6 +30,10 @@ class AdminGatewayTest extends ServerTest {
             cluster/member/add      | {}                                                | 400 | given member URLs are invalid
             maintenance/hash        | {}                                                | 200 | "header"
             maintenance/hashkv      | {"revision":"9000000000"}                         | 400 | future revision
+            maintenance/hashkv      | {}                                                | 200 | "hash_revision"
+            maintenance/status      | {}                                                | 200 | "storageVersion":"3.6.0","dbSizeQuota"
+            maintenance/status      | {}                                                | 200 | "downgradeInfo":{}
+            maintenance/downgrade   | {"action":"VALIDATE","version":"3.5"}             | 412 | to roll Roster back
             """)
     void answersAnAdmin(String path, String body, int status, String words) {
         HttpResponse<String> answer = send(post(path, body).header("Authorization", adminToken()));

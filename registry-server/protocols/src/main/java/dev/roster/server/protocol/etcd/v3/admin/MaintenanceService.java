@@ -2,6 +2,7 @@ package dev.roster.server.protocol.etcd.v3.admin;
 
 import com.google.protobuf.Message;
 import dev.roster.etcd.AlarmRequest;
+import dev.roster.etcd.DowngradeInfo;
 import dev.roster.etcd.EmptyRequest;
 import dev.roster.etcd.HashRequest;
 import dev.roster.etcd.HashResponse;
@@ -11,9 +12,11 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.cluster.UsageSurvey.Usage;
+import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.etcd.AdminException;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.Ids;
 import dev.roster.server.protocol.etcd.v3.Call;
@@ -60,7 +63,10 @@ public final class MaintenanceService implements EtcdService {
                         .unary(Operation.read("maintenance.hash-kv"), this::hashAt),
                 call("Defragment", "defragment", EmptyRequest.getDefaultInstance())
                         .blocking(Operation.read("maintenance.defragment").needs(Role.ADMIN),
-                                (caller, _) -> defragment(caller)));
+                                (caller, _) -> defragment(caller)),
+                call("Downgrade", "downgrade", EmptyRequest.getDefaultInstance())
+                        .unary(Operation.read("maintenance.downgrade").needs(Role.ADMIN),
+                                (caller, _) -> downgrade(caller)));
     }
 
     /** The revision stands in for the indexes of the log: tools compare them among members, to see who lags. */
@@ -68,7 +74,9 @@ public final class MaintenanceService implements EtcdService {
         ClusterState state = cluster.state();
         Usage usage = survey.own();
         StatusResponse.Builder status = StatusResponse.newBuilder().setHeader(headers.now())
-                .setVersion(EtcdMembers.VERSION)
+                .setVersion(EtcdMembers.VERSION).setStorageVersion(EtcdMembers.CLUSTER_VERSION)
+                .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
+                .setDbSizeQuota(KeyQuota.ceiling(usage.state().limit()))
                 .setDbSize(usage.state().used()).setDbSizeInUse(usage.state().used())
                 .setRaftTerm(state.term()).setRaftIndex(state.revision()).setRaftAppliedIndex(state.revision())
                 .setIsLearner(
@@ -91,7 +99,9 @@ public final class MaintenanceService implements EtcdService {
 
     private CompletableFuture<Message> hashAt(Caller caller, HashRequest request) {
         return keys.hash(caller, tree, request.getRevision() > 0 ? new Revision(request.getRevision()) : null)
-                .thenApply(hash -> response(hash).setCompactRevision(hash.compacted()).build());
+                .thenApply(hash -> response(hash).setCompactRevision(hash.compacted())
+                        .setHashRevision(request.getRevision() > 0 ? request.getRevision() : hash.revision().value())
+                        .build());
     }
 
     private HashResponse.Builder response(Keys.Hash hash) {
@@ -102,6 +112,12 @@ public final class MaintenanceService implements EtcdService {
     private static Message defragment(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return HeaderResponse.getDefaultInstance();
+    }
+
+    private static CompletableFuture<Message> downgrade(Caller caller) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        return CompletableFuture.failedFuture(AdminException
+                .unsupported("the etcd version cannot be changed; to roll Roster back, see docs/operating/upgrade.md"));
     }
 
     private static <Q extends Message> Call.Signature<Q> call(String method, String path, Q prototype) {

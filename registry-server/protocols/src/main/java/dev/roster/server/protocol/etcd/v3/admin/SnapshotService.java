@@ -7,6 +7,7 @@ import dev.roster.etcd.SnapshotResponse;
 import dev.roster.server.backup.BackupTrailer;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.v3.Call;
 import dev.roster.server.protocol.etcd.v3.EtcdException;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
@@ -99,7 +100,8 @@ public final class SnapshotService implements EtcdService {
     }
 
     private static Message piece(byte[] bytes, long remaining) {
-        return SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(ByteString.copyFrom(bytes)).build();
+        return SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(ByteString.copyFrom(bytes))
+                .setVersion(EtcdMembers.CLUSTER_VERSION).build();
     }
 
     private static EtcdException exhausted(String sentence) {
