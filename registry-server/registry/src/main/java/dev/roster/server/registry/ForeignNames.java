@@ -40,6 +40,11 @@ public final class ForeignNames {
         return HostName.isValid(bare) ? bare : readable(host) + hash(fold(host)) + ".invalid";
     }
 
+    /** Returns whether {@link #host} keeps a host. */
+    public static boolean isHost(String host) {
+        return HostName.isValid(AROUND_HOST.matcher(host).replaceAll(""));
+    }
+
     /** Folds the case of a name. */
     public static String fold(String name) {
         return name.toLowerCase(Locale.ROOT);

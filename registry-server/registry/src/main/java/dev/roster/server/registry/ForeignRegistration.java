@@ -68,6 +68,13 @@ public record ForeignRegistration(String service, String id, String host, int po
         return new Endpoint(ForeignNames.host(host), port == 0 ? NO_PORT : port, secure, ports);
     }
 
+    /** Returns a copy at an address if its host is invalid, as {@code Büro-PC} is. Use it for the endpoint only. */
+    public ForeignRegistration orAt(@Nullable String address) {
+        return address == null || ForeignNames.isHost(host) || !ForeignNames.isHost(address)
+                ? this
+                : new ForeignRegistration(service, id, address, port, tags, metadata);
+    }
+
     /** Returns its traits, dropping invalid values and clamping the weight. */
     public Traits traits(@Nullable String zone, @Nullable String cluster, @Nullable String version, double weight) {
         return new Traits(ifName(zone), ifName(cluster), ifName(version),

@@ -119,7 +119,9 @@ record EurekaInstance(ForeignRegistration declared, Status status, Map<String, S
         Detail.STATUS.put(kept, status == Status.UNKNOWN ? status : "");
         String zone = metadata.getOrDefault(ZONE, details.get(Detail.DATA_CENTER_PREFIX + "availability-zone"));
         Set<String> aliases = otherVips().stream().map(EurekaInstance::alias).collect(Collectors.toSet());
-        return new Registration(tagged.endpoint(Boolean.parseBoolean(text(Detail.SECURE_PORT_ENABLED)), Map.of()),
+        return new Registration(
+                tagged.orAt(text(Detail.IP_ADDRESS)).endpoint(Boolean.parseBoolean(text(Detail.SECURE_PORT_ENABLED)),
+                        Map.of()),
                 ttl(),
                 status.inRoster(), tagged.traits(zone, null, metadata.get(VERSION), weightIn(metadata)), List.of(),
                 tagged.origin(PROTOCOL, kept, aliases));

@@ -6,7 +6,9 @@ import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
@@ -82,9 +84,13 @@ final class Registrar {
                             + " has not registered as a client of Eureka; override it in Roster's console or API"));
             EurekaInstance after = amendment.apply(before);
             // Roster's API may have set a status for which Eureka has no equivalent.
-            return after.status() == before.status()
-                    ? after.registration().withStatus(present.registration().status())
-                    : after.registration();
+            Registration changed = after.registration();
+            InstanceStatus status = after.status() == before.status()
+                    ? present.registration().status()
+                    : changed.status();
+            // Older versions derived another endpoint from an invalid host name, and an amendment must keep it.
+            return new Registration(present.registration().endpoint(), changed.ttl(), status, changed.traits(),
+                    changed.checks(), changed.origin());
         }));
     }
 

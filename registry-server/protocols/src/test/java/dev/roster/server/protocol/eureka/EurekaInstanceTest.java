@@ -88,4 +88,12 @@ class EurekaInstanceTest {
         assertThat(starting.status()).isEqualTo(Status.STARTING);
         assertThat(read("").arrivingAt(starting).status()).isEqualTo(Status.OUT_OF_SERVICE);
     }
+
+    @Test
+    void anInvalidHostNameIsReachedAtItsIpAddress() {
+        Registration registration = read(", 'hostName': 'Büro-PC'").registration();
+
+        assertThat(registration.endpoint().host()).isEqualTo("10.0.0.1");
+        assertThat(requireNonNull(registration.origin()).declared().host()).isEqualTo("Büro-PC");
+    }
 }
