@@ -10693,6 +10693,8 @@ components:
         tags: {type: array, items: {type: string}, description: 'Free words'}
         weight: {type: number, format: double, description: 'Share of the traffic beside the others'''}
         metadata: {type: object, additionalProperties: {type: string}, description: 'Free text by name'}
+        allTags: {type: array, items: {type: string}, description: 'The tags that the client of another registry sent, absent if they equal `tags`'}
+        longMetadata: {type: object, additionalProperties: {type: string}, description: 'The entries that do not fit `metadata`, absent if there are none'}
 
     FollowedItem:
       type: object

@@ -18,13 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param tags free words
  * @param weight share of the traffic beside the others'
  * @param metadata free text by name
+ * @param allTags the tags that the client of another registry sent, null if they equal {@code tags}
+ * @param longMetadata the entries that do not fit {@code metadata}, null if there are none
  */
 public record InstanceOffer(String host, int port, boolean secure, Map<String, Integer> ports, boolean warning,
         @Nullable String zone, @Nullable String cluster, @Nullable String version, List<String> tags, double weight,
-        Map<String, String> metadata) {
+        Map<String, String> metadata, @Nullable List<String> allTags, @Nullable Map<String, String> longMetadata) {
     public InstanceOffer {
         ports = Map.copyOf(ports);
         tags = List.copyOf(tags);
         metadata = Map.copyOf(metadata);
+        allTags = allTags == null ? null : List.copyOf(allTags);
+        longMetadata = longMetadata == null ? null : Map.copyOf(longMetadata);
+    }
+
+    /** Creates an offer without long tags and metadata. */
+    public InstanceOffer(String host, int port, boolean secure, Map<String, Integer> ports, boolean warning,
+            @Nullable String zone, @Nullable String cluster, @Nullable String version, List<String> tags, double weight,
+            Map<String, String> metadata) {
+        this(host, port, secure, ports, warning, zone, cluster, version, tags, weight, metadata, null, null);
     }
 }

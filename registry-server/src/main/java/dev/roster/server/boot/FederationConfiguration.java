@@ -10,6 +10,7 @@ import dev.roster.server.federation.ChangeExport;
 import dev.roster.server.federation.Failover;
 import dev.roster.server.federation.FederationReport;
 import dev.roster.server.federation.HttpRemote;
+import dev.roster.server.federation.InstanceCopies;
 import dev.roster.server.federation.LastContacts;
 import dev.roster.server.federation.Link;
 import dev.roster.server.federation.LinkWatch;
@@ -44,7 +45,7 @@ import org.springframework.context.annotation.Import;
 /** Replication from and to other data centers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(FederationProperties.class)
-@Import({LinkWatch.class, FederationReport.class})
+@Import({LinkWatch.class, FederationReport.class, InstanceCopies.class})
 class FederationConfiguration {
     /** How long a long poll waits for a change, and so the longest silence on a healthy link. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);

@@ -12,8 +12,10 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.FailoverInstances;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.Traits;
@@ -81,9 +83,14 @@ final class ExportPage {
         }
         Endpoint endpoint = instance.registration().endpoint();
         Traits traits = instance.registration().traits();
+        List<String> tags = List.copyOf(traits.tags());
+        List<String> allTags = ForeignRegistration.tagsOf(instance);
+        Origin origin = instance.registration().origin();
+        Map<String, String> longMetadata = origin == null ? Map.of() : origin.declared().metadata();
         return new InstanceOffer(endpoint.host(), endpoint.port(), endpoint.secure(), endpoint.ports(),
                 instance.status() == InstanceStatus.WARNING, traits.zone(), traits.cluster(), traits.version(),
-                List.copyOf(traits.tags()), instance.weight(), instance.metadata());
+                tags, instance.weight(), instance.metadata(), allTags.equals(tags) ? null : allTags,
+                longMetadata.isEmpty() ? null : longMetadata);
     }
 
     boolean isEmpty() {

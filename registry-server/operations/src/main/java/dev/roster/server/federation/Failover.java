@@ -1,12 +1,8 @@
 package dev.roster.server.federation;
 
-import dev.roster.server.federation.FederationRecords.LinkState;
 import dev.roster.server.federation.FederationRecords.Serving;
 import dev.roster.server.registry.FailoverInstances;
-import dev.roster.server.registry.InstanceId;
-import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryChanges;
-import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.CommandResult.TxnResult;
@@ -27,8 +23,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +106,7 @@ public final class Failover {
             List<KeyRange> ranges = new ArrayList<>(List.of(FederationKeys.links(), FederationKeys.failovers()));
             for (Topology.Source source : topology.follows()) {
                 ranges.add(FederationKeys.instances(source.name()));
+                ranges.add(FederationKeys.declared(source.name()));
                 source.services().values().forEach(namespace -> ranges.add(RegistryChanges.range(namespace)));
                 view.scan(FederationKeys.instances(source.name()), this::noteCopy);
             }
@@ -194,7 +189,7 @@ public final class Failover {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         FailoverInstances.Step step = chosen == null
                 ? FailoverInstances.step(view, service, "", Map.of(), now)
-                : FailoverInstances.step(view, service, chosen, offered(view, chosen, service), now);
+                : FailoverInstances.step(view, service, chosen, InstanceCopies.offered(view, chosen, service), now);
         List<Operation> operations = new ArrayList<>(step.operations());
         String news = null;
         if (chosen == null && step.isLast()) {
@@ -217,21 +212,9 @@ public final class Failover {
         return new Decision(service, new Txn(compares, operations, List.of()), news);
     }
 
-    /** A data center with a broken link may be down with all its instances, so it is tried last. */
     private @Nullable String firstWithInstances(ReadView view, ServiceKey service) {
-        return topology.follows().stream().filter(source -> source.services().containsValue(service.namespace()))
-                .map(Topology.Source::name)
-                .filter(name -> !view.read(FederationKeys.instances(name, service), 1).keys().isEmpty())
-                .sorted(Comparator.comparing(
-                        name -> LinkState.find(view, Partner.followed(name)).filter(LinkState::broken).isPresent()))
-                .findFirst().orElse(null);
-    }
-
-    private static Map<InstanceId, Registration> offered(ReadView view, String datacenter, ServiceKey service) {
-        Map<InstanceId, Registration> offered = new LinkedHashMap<>();
-        view.read(FederationKeys.instances(datacenter, service), ServiceCatalog.MAX_INSTANCES).keys()
-                .forEach(copy -> offered.put(FederationKeys.readInstance(copy.key()).id(),
-                        FederationRecords.readInstance(copy)));
-        return offered;
+        return InstanceCopies.datacenters(view, topology, service.namespace()).stream()
+                .filter(name -> !view.read(FederationKeys.instances(name, service), 1).keys().isEmpty()).findFirst()
+                .orElse(null);
     }
 }

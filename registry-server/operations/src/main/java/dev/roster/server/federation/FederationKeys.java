@@ -53,6 +53,15 @@ final class FederationKeys {
         return Key.of(from(datacenter, "instance/" + path(instance.service()) + '!' + instance.id()));
     }
 
+    static KeyRange declared(String datacenter) {
+        return KeyRange.prefix(from(datacenter, "declared/"));
+    }
+
+    /** Returns the key of the long tags and metadata that belong to the copy of an instance. */
+    static Key declared(Key copy) {
+        return Key.of(from(datacenter(copy), "declared/" + part(copy, 4) + '/' + part(copy, 5)));
+    }
+
     static InstanceKey readInstance(Key copy) {
         String name = part(copy, 5);
         int end = name.indexOf('!');

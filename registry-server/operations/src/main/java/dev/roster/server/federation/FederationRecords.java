@@ -1,8 +1,11 @@
 package dev.roster.server.federation;
 
 import dev.roster.api.federation.FollowPosition;
+import dev.roster.api.federation.InstanceOffer;
 import dev.roster.api.federation.ItemOffer;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.Traits;
@@ -12,9 +15,11 @@ import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +120,29 @@ final class FederationRecords {
                         reader.texts("tags"), Double.longBitsToDouble(reader.fixed("weight")),
                         reader.textMap("metadata")),
                 List.of()));
+    }
+
+    /**
+     * Returns the long tags and metadata of a copy, null if it has none. A leader of an older version changes only the
+     * copy, so the record names the one that it belongs to by a digest.
+     */
+    static @Nullable Value declared(@Nullable InstanceOffer offer, @Nullable Value copy) {
+        if (offer == null || copy == null || (offer.allTags() == null && offer.longMetadata() == null)) {
+            return null;
+        }
+        return new ValueWriter(VERSION).bytes(Sha256.of(copy.toBytes()))
+                .texts(Objects.requireNonNullElse(offer.allTags(), offer.tags()))
+                .textMap(Objects.requireNonNullElse(offer.longMetadata(), Map.of())).toValue();
+    }
+
+    static FailoverInstances.Offer readOffer(ReadView view, KeyValue copy) {
+        Registration registration = readInstance(copy);
+        FailoverInstances.Offer plain = new FailoverInstances.Offer(registration);
+        return view.find(FederationKeys.declared(copy.key())).map(stored -> read(stored, reader -> {
+            boolean current = Arrays.equals(reader.bytes("copy"), Sha256.of(copy.value().toBytes()));
+            var whole = new FailoverInstances.Offer(registration, reader.texts("tags"), reader.textMap("metadata"));
+            return current ? whole : plain;
+        })).orElse(plain);
     }
 
     private static Map<String, Integer> ports(ValueReader reader) {

@@ -158,7 +158,9 @@ public final class Link {
         long asked = contacts.nanoTime();
         if (progress == null || !progress.stored.equals(stored)) {
             progress = new Progress(stored, Position.findWhole(view, source).orElse(null), asked);
-            progress.bytes = Stream.of(FederationKeys.instances(source.name()), FederationKeys.items(source.name()))
+            progress.bytes = Stream
+                    .of(FederationKeys.instances(source.name()), FederationKeys.declared(source.name()),
+                            FederationKeys.items(source.name()))
                     .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
                     .mapToLong(KeyValue::memoryBytes).sum();
         }
@@ -250,12 +252,15 @@ public final class Link {
     private List<Operation> removals(Named named) {
         ReadView view = store.view();
         List<Operation> removals = new ArrayList<>();
-        view.scan(FederationKeys.instances(source.name()), copy -> {
-            if (!named.sizes.containsKey(copy.key())) {
-                write(view, copy.key(), null, removals);
-            }
-            return removals.size() < REMOVED_AT_ONCE;
-        });
+        for (KeyRange range : List.of(FederationKeys.instances(source.name()),
+                FederationKeys.declared(source.name()))) {
+            view.scan(range, copy -> {
+                if (!named.sizes.containsKey(copy.key())) {
+                    write(view, copy.key(), null, removals);
+                }
+                return removals.size() < REMOVED_AT_ONCE;
+            });
+        }
         view.scan(FederationKeys.items(source.name()), copy -> {
             if (!named.sizes.containsKey(copy.key())) {
                 write(view, copy.key(), null, removals);
@@ -288,6 +293,11 @@ public final class Link {
             Value copy = copy(instance);
             named.accept(key, copy);
             write(view, key, copy, writes);
+            Value declared = FederationRecords.declared(instance.offer(), copy);
+            if (declared != null) {
+                named.accept(FederationKeys.declared(key), declared);
+            }
+            write(view, FederationKeys.declared(key), declared, writes);
         }
         for (FollowedItem told : page.items()) {
             ItemKey item = new ItemKey(here(source.configs(), told.namespace()), new ItemName(told.name()));

@@ -8,6 +8,8 @@
  * <ul>
  *   <li>{@code from/<data center>/position}: the replication position. Every write of copies compares and writes it;
  *   <li>{@code from/<data center>/instance/<namespace>/<service>!<id>}: the copy of a healthy instance;
+ *   <li>{@code from/<data center>/declared/<namespace>/<service>!<id>}: its long tags and metadata, if it has any.
+ *       Older members do not read these keys;
  *   <li>{@code from/<data center>/item/<namespace>/<name>}: the copy of an item, with its secrets masked;
  *   <li>{@code from/<data center>/arrival/<namespace>/<name>}: the copy has changed or gone, and awaits a decision;
  *   <li>{@code failover/<namespace>/<service>}: the service has failover instances, from which data center and since

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.federation.ServiceFailover;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.ForeignRegistration;
@@ -19,12 +20,17 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,5 +185,52 @@ class FailoverTest {
 
         assertThat(served()).isEmpty();
         assertThat(east.store.view().count(KeyRange.prefix("federation/"))).isZero();
+    }
+
+    @Test
+    void longTagsAndMetadataSurviveAndFollowChanges() {
+        for (String text : List.of("a".repeat(2000), "b".repeat(2000), "short")) {
+            ForeignRegistration declared = new ForeignRegistration("billing", "a", "127.0.0.1", 1, List.of(text, "z"),
+                    Map.of("rule", text));
+            var _ = west.catalog.merge(Site.ADMIN, Site.instance("billing", "a"),
+                    _ -> new Registration(declared.endpoint(false, Map.of()), null, InstanceStatus.UP,
+                            declared.traits(null, null, null, 1), List.of(),
+                            declared.origin("consul", Map.of(), Set.of())));
+
+            assertThat(served()).containsExactly("west:a");
+            ForeignRegistration shown = ForeignRegistration.shown(east.instances("billing").getFirst());
+            assertThat(shown.tags()).containsExactly(text, "z");
+            assertThat(shown.metadata()).containsEntry("rule", text);
+        }
+    }
+
+    @Test
+    void copiesCanBeReadWithoutAFailover() {
+        east.register("billing", "a", 3);
+        assertThat(served()).containsExactly("a");
+        InstanceCopies copies = new InstanceCopies(east.store, east.topology, east.local.clock);
+        long before = copies.version("north");
+
+        north.register("billing", "b", 4);
+        east.settle();
+
+        assertThat(copies.datacenters(Site.SHOP)).containsExactly("west", "north");
+        assertThat(copies.version("north")).isGreaterThan(before);
+        assertThat(copies.instances("north", Site.service("billing"))).map(one -> one.key().id().value())
+                .containsExactly("north:a", "north:b");
+    }
+
+    @Test
+    void version1OfLongTagsCountsOnlyForTheCopyThatItNames() {
+        east.settle();
+        KeyValue copy = east.store.view().read(FederationKeys.instances("west"), 1).keys().getFirst();
+        String digest = HexFormat.of().formatHex(Sha256.of(copy.value().toBytes()));
+
+        Map.of(digest, List.of("t"), "00".repeat(32), List.of("blue")).forEach((named, tags) -> {
+            Value stored = Value.of(HexFormat.of().parseHex("0120" + named + "010174" + "01016b0176"));
+            var _ = east.store.commit(Txn.of(new PutKey(FederationKeys.declared(copy.key()), stored))).join();
+
+            assertThat(FederationRecords.readOffer(east.store.view(), copy).tags()).isEqualTo(tags);
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
@@ -48,6 +49,19 @@ public final class FailoverInstances {
      */
     public record Step(List<Compare> compares, List<Operation> operations, boolean isLast) {}
 
+    /**
+     * An instance of another data center.
+     *
+     * @param tags all its tags, also those that do not fit its traits
+     * @param longMetadata the entries that do not fit its traits
+     */
+    public record Offer(Registration registration, List<String> tags, Map<String, String> longMetadata) {
+        /** Creates an offer that has only what its traits hold. */
+        public Offer(Registration registration) {
+            this(registration, List.copyOf(registration.traits().tags()), Map.of());
+        }
+    }
+
     /** Returns whether an instance is a failover instance. */
     public static boolean isStandIn(RegisteredInstance instance) {
         return instance.origin(ORIGIN) != null;
@@ -86,13 +100,13 @@ public final class FailoverInstances {
      * @param offered by id in their data center; empty to remove all failover instances
      */
     public static Step step(ReadView view, ServiceKey service, String datacenter,
-            Map<InstanceId, Registration> offered, Instant now) {
+            Map<InstanceId, Offer> offered, Instant now) {
         Map<InstanceKey, RegisteredInstance> present = new LinkedHashMap<>();
         new RegistryView(view).service(service).instances().forEach(instance -> present.put(instance.key(), instance));
         List<Compare> compares = new ArrayList<>();
         List<Operation> operations = new ArrayList<>();
         int bytes = 0;
-        for (Map.Entry<InstanceId, Registration> offer : offered.entrySet()) {
+        for (Map.Entry<InstanceId, Offer> offer : offered.entrySet()) {
             InstanceKey key = new InstanceKey(service, id(datacenter, offer.getKey()));
             Registration registration = marked(key, datacenter, offer.getValue());
             RegisteredInstance before = present.remove(key);
@@ -115,6 +129,17 @@ public final class FailoverInstances {
             operations.add(new DeleteKeys(RegistryKeys.of(left.key())).withoutPrevious());
         }
         return new Step(compares, operations, true);
+    }
+
+    /** Returns the instances that a failover would write, with local overrides and host maintenance. */
+    public static List<RegisteredInstance> preview(ReadView view, ServiceKey service, String datacenter,
+            Map<InstanceId, Offer> offered, Instant now) {
+        return offered.entrySet().stream().map(offer -> {
+            InstanceKey key = new InstanceKey(service, id(datacenter, offer.getKey()));
+            RegisteredInstance before = new RegistryView(view).findInstance(key).filter(FailoverInstances::isStandIn)
+                    .orElse(null);
+            return written(view, key, before, marked(key, datacenter, offer.getValue()), now);
+        }).toList();
     }
 
     private static Compare unchanged(RegisteredInstance instance) {
@@ -140,18 +165,30 @@ public final class FailoverInstances {
                 : datacenter + ":" + UUID.nameUUIDFromBytes(there.value().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static Registration marked(InstanceKey key, String datacenter, Registration offered) {
+    private static Registration marked(InstanceKey key, String datacenter, Offer offer) {
+        Registration offered = offer.registration();
         Traits traits = offered.traits();
         Endpoint endpoint = offered.endpoint();
         Map<String, String> metadata = new HashMap<>(traits.metadata());
         if (metadata.size() < FreeText.MAX_ENTRIES || metadata.containsKey(MARK)) {
             metadata.put(MARK, datacenter);
         }
-        ForeignRegistration declared = new ForeignRegistration(key.service().name().value(), key.id().value(),
-                endpoint.host(),
-                endpoint.port(), List.copyOf(traits.tags()), Map.of());
+        Origin origin;
+        try {
+            origin = origin(key, datacenter, offer);
+        } catch (InvalidArgumentException _) {
+            // The longer id can bring an origin over its size limit, which must not stop the failover.
+            origin = origin(key, datacenter, new Offer(offered));
+        }
         return new Registration(endpoint, null, offered.status(),
                 new Traits(traits.zone(), traits.cluster(), traits.version(), traits.tags(), traits.weight(), metadata),
-                List.of(), new Origin(ORIGIN, declared, Map.of("datacenter", datacenter), Set.of()));
+                List.of(), origin);
+    }
+
+    private static Origin origin(InstanceKey key, String datacenter, Offer offer) {
+        Endpoint endpoint = offer.registration.endpoint();
+        ForeignRegistration declared = new ForeignRegistration(key.service().name().value(), key.id().value(),
+                endpoint.host(), endpoint.port(), offer.tags, offer.longMetadata);
+        return new Origin(ORIGIN, declared, Map.of("datacenter", datacenter), Set.of());
     }
 }
