@@ -10237,6 +10237,7 @@ components:
         namespace: {type: string, description: '`default` unless given'}
         key: {type: string}
         prefix: {type: string, description: 'In place of `key`; empty for all keys'}
+        tree: {type: string, description: '`keys` unless given, or `consul`, `etcd-v2` or `zookeeper`. The same in all entries of a stream'}
     KeyState:
       type: object
       required: [target, items]

@@ -117,13 +117,17 @@ record HttpKeys(Session session, ClientRuntime runtime) implements KeyOperations
 
     @Override
     public KeyWatch watch(String key, @Nullable Long since, KeyListener listener) {
-        return runtime.watch(session, new FollowedKeys(new KeyTarget(session.namespace(), key, null), since, listener));
+        return watchTarget(new KeyTarget(session.namespace(), key, null), since, listener);
     }
 
     @Override
     public KeyWatch watchAll(String prefix, @Nullable Long since, KeyListener listener) {
-        return runtime.watch(session,
-                new FollowedKeys(new KeyTarget(session.namespace(), null, prefix), since, listener));
+        return watchTarget(new KeyTarget(session.namespace(), null, prefix), since, listener);
+    }
+
+    @Override
+    public KeyWatch watchTarget(KeyTarget target, @Nullable Long since, KeyListener listener) {
+        return runtime.watch(session, new FollowedKeys(target, since, listener));
     }
 
     private ApiCall reading(String key) {

@@ -7,6 +7,7 @@ import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyLease;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyOperation;
+import dev.roster.api.kv.KeyTarget;
 import dev.roster.api.kv.KeyTransactionResult;
 import dev.roster.api.kv.KeyWritten;
 import dev.roster.api.kv.KeysDeleted;
@@ -126,4 +127,9 @@ public interface KeyOperations {
 
     /** Follows all keys that begin alike, as {@link #watch} does one. */
     KeyWatch watchAll(String prefix, @Nullable Long since, KeyListener listener);
+
+    /** Watches a key or prefix of any namespace and tree, such as Consul's. Older servers reject a target with a tree. */
+    default KeyWatch watchTarget(KeyTarget target, @Nullable Long since, KeyListener listener) {
+        throw new UnsupportedOperationException("watchTarget");
+    }
 }

@@ -8,5 +8,12 @@ import org.jspecify.annotations.Nullable;
  * @param namespace namespace; null means {@code default}
  * @param key as {@link KeyText} spells it
  * @param prefix in place of {@code key}; empty for all keys
+ * @param tree such as {@code consul} or {@code etcd-v2}; null for Roster's own
  */
-public record KeyTarget(@Nullable String namespace, @Nullable String key, @Nullable String prefix) {}
+public record KeyTarget(@Nullable String namespace, @Nullable String key, @Nullable String prefix,
+        @Nullable String tree) {
+    /** Names keys of Roster's own tree. */
+    public KeyTarget(@Nullable String namespace, @Nullable String key, @Nullable String prefix) {
+        this(namespace, key, prefix, null);
+    }
+}

@@ -4,10 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.store.KeyRange;
 
-/** A key range to watch, in a namespace's tree of Roster's own keys. */
-public record KeySelection(NamespaceName namespace, KeyRange range) {
+/** A key range to watch, in a tree of a namespace. */
+public record KeySelection(NamespaceName namespace, Tree.Kind kind, KeyRange range) {
 
     Tree tree() {
-        return Tree.keys(namespace);
+        return Tree.of(namespace, kind);
     }
 }

@@ -44,6 +44,10 @@ public record WatchSelection(List<ServiceKey> services, List<ItemKey> items, Gra
         checkSize("services", services);
         checkSize("configs", items);
         checkSize("keys", keys);
+        // A change does not name its tree.
+        if (keys.stream().map(KeySelection::kind).distinct().count() > 1) {
+            throw new InvalidArgumentException("keys", "several trees", "the same tree in all entries of a stream");
+        }
         if (services.isEmpty() && items.isEmpty() && keys.isEmpty() && logLevels == null) {
             throw new InvalidArgumentException("services", "no service and no item", "at least one service or item");
         }

@@ -25,6 +25,7 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.kv.KeyException.AnswerTooLargeException;
 import dev.roster.server.kv.KeyLimits;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.Registration;
@@ -104,7 +105,8 @@ class ChangeFeedTest {
 
     private static WatchSelection keys(String... prefixes) {
         return new WatchSelection(List.of(), List.of(), GrayClient.UNKNOWN, Stream.of(prefixes)
-                .map(prefix -> new KeySelection(new NamespaceName("shop"), KeyRange.prefix(prefix))).toList());
+                .map(prefix -> new KeySelection(new NamespaceName("shop"), Tree.Kind.KEYS, KeyRange.prefix(prefix)))
+                .toList());
     }
 
     private void putKey(String key, Value value) {

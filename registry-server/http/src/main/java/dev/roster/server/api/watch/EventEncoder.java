@@ -190,7 +190,8 @@ final class EventEncoder {
     }
 
     private static KeyState state(KeysStatus status) {
-        return new KeyState(KeyRecords.target(status.interest().namespace(), status.interest().range()),
+        return new KeyState(
+                KeyRecords.target(status.interest().namespace(), status.interest().kind(), status.interest().range()),
                 status.keys().stream().map(KeyRecords::entry).toList());
     }
 

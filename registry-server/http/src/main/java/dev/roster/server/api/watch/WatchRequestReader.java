@@ -15,6 +15,7 @@ import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.KeySelection;
 import dev.roster.server.feed.WatchSelection;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.loglevel.LogLevels;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.InstanceId;
@@ -87,7 +88,9 @@ final class WatchRequestReader {
     }
 
     private static KeySelection keys(String path, KeyTarget target) {
+        String tree = target.tree();
         return new KeySelection(namespace(path, target.namespace()),
+                tree == null ? Tree.Kind.KEYS : Tree.Kind.parse(tree),
                 KeyRecords.range(path, target.key(), target.prefix()));
     }
 

@@ -9,6 +9,7 @@ import dev.roster.api.kv.ValueText;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.kv.KeyLimits;
+import dev.roster.server.kv.Tree;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
@@ -51,10 +52,11 @@ public final class KeyRecords {
     }
 
     /** The inverse of {@link #range}. */
-    public static KeyTarget target(NamespaceName namespace, KeyRange range) {
+    public static KeyTarget target(NamespaceName namespace, Tree.Kind kind, KeyRange range) {
+        String tree = kind == Tree.Kind.KEYS ? null : kind.label();
         return range.isSingleKey()
-                ? new KeyTarget(namespace.value(), text(range.from()), null)
-                : new KeyTarget(namespace.value(), null, range.equals(KeyRange.ALL) ? "" : text(range.from()));
+                ? new KeyTarget(namespace.value(), text(range.from()), null, tree)
+                : new KeyTarget(namespace.value(), null, range.equals(KeyRange.ALL) ? "" : text(range.from()), tree);
     }
 
     /** Formats a key. */
