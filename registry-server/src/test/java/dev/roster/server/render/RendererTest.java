@@ -18,6 +18,8 @@ import dev.roster.client.RosterClient;
 import dev.roster.client.RosterClientBuilder;
 import dev.roster.server.ServerTest;
 import dev.roster.server.cli.OperatorCommand;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.render.FileReport.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +27,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +90,43 @@ class RendererTest extends ServerTest {
         await().atMost(PATIENCE).until(() -> gauge("roster.render.behind") == 0);
         await("blue is followed no more").atMost(PATIENCE)
                 .until(() -> admin.registry().drain("blue", "b1", Duration.ZERO).subscribers() == 0);
+    }
+
+    @Test
+    void followsTheKeysOfConsulAndEtcdV2() throws IOException {
+        String consul = "/v1/kv/" + namespace;
+        String etcd = "/v2/keys/" + namespace;
+        put(Protocol.CONSUL, consul + "/a", "1");
+        put(Protocol.ETCD, etcd + "/dir/b?value=2", "");
+        Path file = folder.define("f", """
+                ${consulKey('N/a', 'default')} ${etcd2Key('N/dir/b', 'default')} ${key('N/a', 'default')!'none'}\
+                <#list consulKeys('N/', 'default') + etcd2Keys('/N/', 'default') as k, v> ${k}=${v}</#list>"""
+                .replace("N", namespace), QUICK);
+        Renderer renderer = start();
+        awaitContent(file, "1 2 none a=1 dir/b=2");
+
+        put(Protocol.CONSUL, consul + "/a", "3");
+        put(Protocol.ETCD, etcd + "/dir/b?value=4", "");
+
+        awaitContent(file, "3 4 none a=3 dir/b=4");
+        await().atMost(PATIENCE).until(() -> renderer.reports().getFirst().text().contains("consulKey"));
+    }
+
+    private void put(Protocol protocol, String path, String body) {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(protocol) + path));
+        assertThat(send(json(withToken(request, adminToken()), "PUT", body)).statusCode()).isBetween(200, 201);
+    }
+
+    @Test
+    void aHostThatCannotResolveIsLeftOutAndReported() throws IOException {
+        register("orders", "a");
+        register("orders", ForeignNames.host("Büro-PC"));
+        Path file = folder.define("f", HOSTS.formatted("orders"), QUICK);
+
+        Renderer renderer = start();
+
+        awaitContent(file, "a ");
+        await().atMost(PATIENCE).until(() -> renderer.reports().getFirst().text().contains("B-ro-PC"));
     }
 
     @Test

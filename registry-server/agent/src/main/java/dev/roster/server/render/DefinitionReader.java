@@ -1,5 +1,7 @@
 package dev.roster.server.render;
 
+import dev.roster.server.platform.DecodedText;
+import dev.roster.server.platform.MalformedTextException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -36,7 +38,7 @@ final class DefinitionReader {
     private static final Duration LONGEST_TIME = Duration.ofHours(1);
     private static final List<String> KEYS = List.of("template", "to", "syntax", "mode", "owner", "group", "check",
             "reload", "timeout", "settle", "min-wait", "max-wait", "when-empty");
-    private static final Pattern FILE_NAME = Pattern.compile("([^.].*)\\.ya?ml");
+    private static final Pattern FILE_NAME = Pattern.compile("([^.].*)\\.ya?ml", Pattern.CASE_INSENSITIVE);
     private static final Pattern TIME = Pattern.compile("([0-9]{1,7})(ms|s|m)");
 
     private final Path file;
@@ -84,12 +86,20 @@ final class DefinitionReader {
             String name = String.valueOf(file.getFileName());
             if (name.endsWith(".ftl") && !name.startsWith(".")) {
                 requireProtected(file);
-                String source = Files.readString(file);
+                String source = decode(file);
                 var _ = new FileTemplate(folder, Map.of(name, source), name, Syntax.TEXT);
                 templates.put(name, source);
             }
         }
         return templates;
+    }
+
+    private static String decode(Path file) throws IOException {
+        try {
+            return DecodedText.of(Files.readAllBytes(file), null).text();
+        } catch (MalformedTextException e) {
+            throw new InvalidDefinitionException(file + " " + e.getMessage() + ".");
+        }
     }
 
     private static void add(List<FileDefinition> all, FileDefinition next, Path file) {
@@ -138,7 +148,7 @@ final class DefinitionReader {
     private void parse() throws IOException {
         Node root;
         try {
-            root = new Yaml().compose(new StringReader(Files.readString(file)));
+            root = new Yaml().compose(new StringReader(decode(file)));
         } catch (YAMLException e) {
             throw new InvalidDefinitionException(file + " is no YAML: " + e.getMessage());
         }

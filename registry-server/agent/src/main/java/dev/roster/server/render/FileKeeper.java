@@ -142,9 +142,10 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         try {
             String content = awaitContent(patience);
             return new Renderer.Preview(destination.has(content)
-                    ? report(Outcome.UNCHANGED, file.to() + " is up to date.")
+                    ? report(Outcome.UNCHANGED, file.to() + " is up to date." + inputs.warnings())
                     : report(Outcome.WRITTEN,
-                            file.to() + " would be " + (destination.exists() ? "replaced." : "made.")),
+                            file.to() + " would be " + (destination.exists() ? "replaced." : "made.")
+                                    + inputs.warnings()),
                     content);
         } catch (RenderFailure e) {
             return new Renderer.Preview(failed(e, e.getMessage() + (e.detail().isEmpty() ? "" : ": " + e.detail())),
@@ -175,7 +176,8 @@ final class FileKeeper implements WatchedInputs.Changes, AutoCloseable {
         String text = file.to()
                 + (written ? " was written" + (file.reload() == null ? "." : " and reloaded.") : " is up to date.");
         return report(written ? Outcome.WRITTEN : Outcome.UNCHANGED,
-                kept.isEmpty() ? text : text + " It keeps the last instances of " + kept + ": there is none to call.");
+                (kept.isEmpty() ? text : text + " It keeps the last instances of " + kept + ": there is none to call.")
+                        + inputs.warnings());
     }
 
     private FileReport failed(RenderFailure failure, String why) {

@@ -50,7 +50,7 @@ final class FileTemplate {
         output = new GuardedOutput(syntax);
         Configuration settings = new Interruptible();
         StringTemplateLoader loader = new StringTemplateLoader();
-        sources.forEach(loader::putTemplate);
+        sources.forEach((file, source) -> loader.putTemplate(file, syntax.withLineEnds(source)));
         settings.setTemplateLoader(loader);
         settings.setCacheStorage(new StrongCacheStorage());
         settings.setTemplateUpdateDelayMilliseconds(Long.MAX_VALUE);

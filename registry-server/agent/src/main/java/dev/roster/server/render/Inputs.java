@@ -18,8 +18,8 @@ interface Inputs {
 
     Optional<ConfigItem> config(@Nullable String namespace, String name) throws TemplateError;
 
-    Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateError;
+    Optional<KeyEntry> key(KeyTree tree, @Nullable String namespace, String key) throws TemplateError;
 
     /** Returns the keys with a prefix, in order. */
-    List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateError;
+    List<KeyEntry> keys(KeyTree tree, @Nullable String namespace, String prefix) throws TemplateError;
 }

@@ -14,6 +14,11 @@ enum Syntax {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
 
+    /** A shell takes a carriage return as part of a value, and nginx does not end a comment at one. */
+    String withLineEnds(String template) {
+        return this == TEXT ? template : template.replaceAll("\r+\n|\r", "\n");
+    }
+
     /** Returns a value to be written unquoted, if that is safe. */
     String plain(String value) throws TemplateError {
         if (this == TEXT) {

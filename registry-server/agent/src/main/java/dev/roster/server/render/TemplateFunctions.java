@@ -3,6 +3,7 @@ package dev.roster.server.render;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import freemarker.template.TemplateBooleanModel;
@@ -34,6 +35,7 @@ final class TemplateFunctions {
     private final Inputs inputs;
     private final GuardedOutput output;
     private final Set<Instance> given = new LinkedHashSet<>();
+    private final Map<String, String> namesByVariable = new HashMap<>();
 
     @FunctionalInterface
     private interface Lookup {
@@ -53,11 +55,13 @@ final class TemplateFunctions {
         add(all, "config",
                 (namespace, name) -> inputs.config(namespace, name).map(TemplateFunctions::item).orElse(null));
         add(all, "properties", this::properties);
-        add(all, "key", (namespace, key) -> {
-            Optional<KeyEntry> entry = inputs.key(namespace, key);
-            return entry.isPresent() ? text(entry.get()) : null;
-        });
-        add(all, "keys", this::keys);
+        for (KeyTree tree : KeyTree.values()) {
+            add(all, tree.function, (namespace, key) -> {
+                Optional<KeyEntry> entry = inputs.key(tree, namespace, tree.normalize(key));
+                return entry.isPresent() ? text(entry.get()) : null;
+            });
+            add(all, tree.function + "s", (namespace, prefix) -> keys(tree, namespace, tree.normalize(prefix)));
+        }
         all.put("quote", arguments -> output.quote(only("quote", arguments)));
         all.put("envName", arguments -> envName(only("envName", arguments)));
         return all;
@@ -98,7 +102,7 @@ final class TemplateFunctions {
     /** Returns an instance given to the template that has this value, so that the error can name its source. */
     Optional<Instance> ownerOf(String value) {
         return given.stream().filter(instance -> instance.metadata().containsValue(value)
-                || instance.metadata().containsKey(value) || instance.tags().contains(value)
+                || instance.metadata().containsKey(value) || allTags(instance).contains(value)
                 || Arrays.asList(instance.id(), instance.zone(), instance.cluster(), instance.version())
                         .contains(value))
                 .findFirst();
@@ -128,8 +132,14 @@ final class TemplateFunctions {
         Optional.ofNullable(instance.cluster()).ifPresent(cluster -> fields.put("cluster", cluster));
         Optional.ofNullable(instance.version()).ifPresent(version -> fields.put("version", version));
         fields.put("tags", instance.tags());
+        fields.put("allTags", allTags(instance));
         fields.put("metadata", new TreeMap<>(instance.metadata()));
         return fields;
+    }
+
+    private static List<String> allTags(Instance instance) {
+        InstanceOrigin origin = instance.origin();
+        return origin == null ? instance.tags() : origin.tags();
     }
 
     private static Map<String, Object> item(ConfigItem item) {
@@ -155,11 +165,13 @@ final class TemplateFunctions {
         return properties;
     }
 
-    private Map<String, String> keys(@Nullable String namespace, String prefix) throws TemplateError {
+    private Map<String, String> keys(KeyTree tree, @Nullable String namespace, String prefix) throws TemplateError {
         Map<String, String> values = new LinkedHashMap<>();
-        for (KeyEntry entry : inputs.keys(namespace, prefix)) {
-            values.put(entry.key().startsWith(prefix) ? entry.key().substring(prefix.length()) : entry.key(),
-                    text(entry));
+        for (KeyEntry entry : inputs.keys(tree, namespace, prefix)) {
+            if (!tree.isDirectory(entry)) {
+                values.put(entry.key().startsWith(prefix) ? entry.key().substring(prefix.length()) : entry.key(),
+                        text(entry));
+            }
         }
         return values;
     }
@@ -181,8 +193,15 @@ final class TemplateFunctions {
     }
 
     /** Converts {@code db.hosts[0]} to {@code DB_HOSTS_0}. */
-    private static String envName(String name) {
+    private String envName(String name) throws TemplateError {
         String letters = name.replace("]", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
-        return letters.isEmpty() || Character.isDigit(letters.charAt(0)) ? "_" + letters : letters;
+        String variable = letters.isEmpty() || Character.isDigit(letters.charAt(0)) ? "_" + letters : letters;
+        String other = namesByVariable.putIfAbsent(variable, name);
+        if (other != null && !other.equals(name)) {
+            throw new TemplateError(
+                    "envName gives %.100s for both '%.100s' and '%.100s'. Rename or leave out one of them"
+                            .formatted(variable, other, name).replaceAll("\\p{Cntrl}", " "));
+        }
+        return variable;
     }
 }

@@ -2,10 +2,13 @@ package dev.roster.server.render;
 
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.kv.KeyEntry;
+import dev.roster.api.kv.KeyListing;
+import dev.roster.api.kv.KeyTarget;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.watch.ConfigState;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
@@ -23,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +39,8 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     /** Each has a connection and a thread of its own. */
     static final int MAX_KEY_WATCHES = 32;
 
+    private static final int MAX_WARNINGS = 5;
+
     private final RosterClient client;
     private final FileDefinition file;
     private final Changes changes;
@@ -42,12 +49,16 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     private final Map<Name, FollowedKeys> keys = new HashMap<>();
     private final Map<Name, List<Instance>> lastCallable = new HashMap<>();
 
+    /** For watched keys that were missing: the other tree that had them then. */
+    private final Map<Name, Optional<KeyTree>> elsewhere = new HashMap<>();
+
     /** Per run: one state for each name, however often the template reads it. */
     private final Map<Name, Optional<ServiceInstances>> servicesRead = new HashMap<>();
     private final Map<Name, Optional<ConfigState>> configsRead = new HashMap<>();
     private final Map<Name, List<KeyEntry>> keysRead = new HashMap<>();
     private final Set<String> untold = new TreeSet<>();
     private final Set<String> kept = new TreeSet<>();
+    private final Set<String> warnings = new TreeSet<>();
     private boolean lastGoodWillDo;
 
     /** Notified of changes, on the client's threads. */
@@ -83,6 +94,8 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         keysRead.clear();
         untold.clear();
         kept.clear();
+        warnings.clear();
+        elsewhere.keySet().retainAll(keys.keySet());
         boolean refused = isStreamRefused();
         if (refused) {
             dropForbidden(services, this::askForService);
@@ -143,6 +156,12 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         return new TreeSet<>(kept);
     }
 
+    /** Returns the warnings of the last run as sentences to append to a report. */
+    String warnings() {
+        return warnings.stream().limit(MAX_WARNINGS).map(text -> " Warning: " + text + ".")
+                .collect(Collectors.joining());
+    }
+
     private void requireTold() throws RenderFailure {
         if (!untold.isEmpty()) {
             RosterException failure = client.watch().status().failure();
@@ -187,7 +206,13 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     }
 
     private static List<Instance> byId(ServiceInstances service) {
-        return service.instances().stream().sorted(Comparator.comparing(Instance::id)).toList();
+        return service.instances().stream().filter(instance -> !isUnresolvable(instance))
+                .sorted(Comparator.comparing(Instance::id)).toList();
+    }
+
+    /** Servers store an invalid host name below this reserved domain. nginx rejects a whole file for one of them. */
+    private static boolean isUnresolvable(Instance instance) {
+        return instance.host().endsWith(".invalid");
     }
 
     @Override
@@ -197,8 +222,12 @@ final class WatchedInputs implements Inputs, AutoCloseable {
 
     private Optional<ServiceInstances> service(Name name) throws TemplateError {
         RosterClient there = in(name);
-        return read(name, services, servicesRead, () -> askForService(name),
+        Optional<ServiceInstances> state = read(name, services, servicesRead, () -> askForService(name),
                 () -> there.watch().service(name.name(), _ -> changes.serviceChanged()));
+        state.stream().flatMap(found -> found.instances().stream()).filter(WatchedInputs::isUnresolvable)
+                .forEach(instance -> warnings.add("the instance '" + instance.id() + "' of '" + name.name()
+                        + "' is left out, since its host name is invalid. Register it with its IP address"));
+        return state;
     }
 
     @Override
@@ -252,20 +281,18 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     }
 
     @Override
-    public Optional<KeyEntry> key(@Nullable String namespace, String key) throws TemplateError {
-        Name name = name("key", namespace, key);
-        return keys(name, () -> new FollowedKeys(listener -> in(name).keys().watch(key, null, listener),
-                changes::changed)).stream().findFirst();
+    public Optional<KeyEntry> key(KeyTree tree, @Nullable String namespace, String key) throws TemplateError {
+        Name name = name(tree.function, namespace, key);
+        return keys(name, new KeyTarget(name.namespace(), key, null, tree.label)).stream().findFirst();
     }
 
     @Override
-    public List<KeyEntry> keys(@Nullable String namespace, String prefix) throws TemplateError {
-        Name name = name("keys below", namespace, prefix);
-        return keys(name, () -> new FollowedKeys(listener -> in(name).keys().watchAll(prefix, null, listener),
-                changes::changed));
+    public List<KeyEntry> keys(KeyTree tree, @Nullable String namespace, String prefix) throws TemplateError {
+        Name name = name(tree.function + "s below", namespace, prefix);
+        return keys(name, new KeyTarget(name.namespace(), null, prefix, tree.label));
     }
 
-    private List<KeyEntry> keys(Name name, Supplier<FollowedKeys> following) throws TemplateError {
+    private List<KeyEntry> keys(Name name, KeyTarget target) throws TemplateError {
         List<KeyEntry> read = keysRead.get(name);
         if (read != null) {
             return read;
@@ -278,9 +305,35 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         if (keys.size() >= 2 * MAX_KEY_WATCHES) {
             dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
         }
-        Optional<List<KeyEntry>> told = keys.computeIfAbsent(name, _ -> following.get()).current();
+        Optional<List<KeyEntry>> told = keys.computeIfAbsent(name,
+                _ -> new FollowedKeys(listener -> in(name).keys().watchTarget(target, null, listener),
+                        changes::changed))
+                .current();
         told.ifPresentOrElse(entries -> keysRead.put(name, entries), () -> untold.add(name.toString()));
+        if (target.tree() == null && told.filter(List::isEmpty).isPresent()) {
+            warnOfOtherTree(name, target.key() == null);
+        }
         return told.orElse(List.of());
+    }
+
+    private void warnOfOtherTree(Name name, boolean prefix) {
+        elsewhere.computeIfAbsent(name,
+                _ -> Stream.of(KeyTree.CONSUL, KeyTree.ETCD_V2).filter(tree -> has(tree, name, prefix)).findFirst())
+                .ifPresent(tree -> warnings.add("only the tree " + tree.label + " has the " + name + ". Use "
+                        + tree.function + (prefix ? "s" : "") + "(…)"));
+    }
+
+    private boolean has(KeyTree tree, Name name, boolean prefix) {
+        String key = tree.normalize(name.name());
+        try {
+            ApiCall first = ApiCall.get("/namespaces/{namespace}/keys", name.namespace()).query("tree", tree.label)
+                    .query("prefix", key).query("limit", 1).query("valueBytes", 0);
+            return in(name).api().ask(first, KeyListing.class).items().stream()
+                    .anyMatch(entry -> prefix || entry.key().equals(key));
+        } catch (RosterException _) {
+            // Only a hint depends on it.
+            return false;
+        }
     }
 
     private Name name(String kind, @Nullable String namespace, String name) {

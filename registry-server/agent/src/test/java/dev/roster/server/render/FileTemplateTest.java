@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.registry.InstanceStatus;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,6 +207,39 @@ class FileTemplateTest {
         end.complete(null);
 
         await().ignoreExceptions().until(() -> template.render(inputs, PATIENCE).equals("v"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void byteOrderMarksAreNotWritten(String charset) throws Exception {
+        Files.writeString(folder().resolve("t.ftl"), "\uFEFF# Grüße", Charset.forName(charset));
+        Files.writeString(folder().resolve("t.YML"), "\uFEFFtemplate: t.ftl\r\nto: ../t\r\nsyntax: nginx\r\n",
+                Charset.forName(charset));
+
+        assertThat(DefinitionReader.readAll(folder()).getFirst().template().render(inputs, PATIENCE))
+                .isEqualTo("# Grüße");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t.ftl", "t.yaml"})
+    void latin1IsRejectedWithFileAndPlace(String file) throws Exception {
+        Files.writeString(folder().resolve(file), "# Grüße", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> DefinitionReader.readAll(folder()))
+                .hasMessageContaining(file + " is not UTF-8: found the byte FC at line 1, column 5");
+    }
+
+    @Test
+    void carriageReturnsDoNotBecomePartOfValues() throws Exception {
+        assertThat(render(Syntax.ENV, "A=1\r\nB=2\rC=3\r\r\n")).isEqualTo("A=1\nB=2\nC=3\n");
+        assertThat(render(Syntax.TEXT, "a\r\n")).isEqualTo("a\r\n");
+    }
+
+    @Test
+    void twoNamesForOneVariableAreAnError() throws Exception {
+        assertThat(render(Syntax.ENV, "${envName('db.url')} ${envName('db.url')}")).isEqualTo("DB_URL DB_URL");
+        assertThatThrownBy(() -> render(Syntax.ENV, "${envName('db.url')} ${envName('db-url')}"))
+                .hasMessageContainingAll("db.url", "db-url", "DB_URL");
     }
 
     private String sample(String name) throws Exception {

@@ -69,13 +69,13 @@ final class GivenInputs implements Inputs {
     }
 
     @Override
-    public Optional<KeyEntry> key(@Nullable String namespace, String key) {
+    public Optional<KeyEntry> key(KeyTree tree, @Nullable String namespace, String key) {
         beforeKey.run();
         return Optional.ofNullable(keys.get(key));
     }
 
     @Override
-    public List<KeyEntry> keys(@Nullable String namespace, String prefix) {
+    public List<KeyEntry> keys(KeyTree tree, @Nullable String namespace, String prefix) {
         return keys.values().stream().filter(entry -> entry.key().startsWith(prefix)).toList();
     }
 }

@@ -2,11 +2,12 @@ package dev.roster.server.agent.services;
 
 import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.services.DefinitionReader.Found;
+import dev.roster.server.platform.DecodedText;
+import dev.roster.server.platform.MalformedTextException;
 import dev.roster.server.registry.InstanceKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -33,7 +34,7 @@ public final class DefinitionFolder implements FailureSource {
     public static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private static final int MAX_FILE_BYTES = 256 * 1024;
-    private static final Pattern NAMES = Pattern.compile("[^.].*\\.(ya?ml|json)");
+    private static final Pattern NAMES = Pattern.compile("[^.].*\\.(ya?ml|json)", Pattern.CASE_INSENSITIVE);
     private static final Logger log = LoggerFactory.getLogger(DefinitionFolder.class);
 
     private final Path folder;
@@ -88,9 +89,11 @@ public final class DefinitionFolder implements FailureSource {
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            return new Content(new String(bytes, StandardCharsets.UTF_8),
-                    bytes.length > MAX_FILE_BYTES ? "it has more than 256 KiB; split it" : null,
-                    isOpen(file) || isOpen(folder));
+            return bytes.length > MAX_FILE_BYTES
+                    ? new Content("", "it has more than 256 KiB; split it", false)
+                    : new Content(DecodedText.of(bytes, null).text(), null, isOpen(file) || isOpen(folder));
+        } catch (MalformedTextException e) {
+            return new Content("", "it " + e.getMessage(), false);
         } catch (IOException e) {
             return new Content("", "it cannot be read (" + e + "); let the agent's user read it", false);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.server.argument.NamespaceName;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -130,5 +131,17 @@ class DefinitionFolderTest {
 
         assertThat(folder.troubles()).singleElement().asString().contains("chmod o-w");
         assertThat(told).isEmpty();
+    }
+
+    @Test
+    void readsUtf16AndDoesNotGarbleLatin1() throws IOException {
+        String text = "service: db\nport: 1\ntags: [Büro]";
+        Files.writeString(directory.resolve("a.YML"), text, StandardCharsets.UTF_16);
+        Files.writeString(directory.resolve("b.yaml"), text + "\nid: b", StandardCharsets.ISO_8859_1);
+
+        settle();
+
+        assertThat(told).flatMap(one -> one.traits().tags()).containsExactly("Büro");
+        assertThat(folder.troubles()).singleElement().asString().contains("b.yaml", "not UTF-8", "line 3");
     }
 }
