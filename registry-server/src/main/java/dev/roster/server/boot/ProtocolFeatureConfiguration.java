@@ -12,6 +12,8 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.consul.EntryTransactions;
+import dev.roster.server.kv.consul.StoredQueries;
+import dev.roster.server.kv.consul.UserEvents;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.config.ConfigProperties;
@@ -25,6 +27,7 @@ import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import java.security.SecureRandom;
 import java.util.Optional;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
@@ -101,6 +104,18 @@ class ProtocolFeatureConfiguration {
     @ConditionalOnProtocol(Protocol.CONSUL)
     EntryTransactions entryTransactions(Store store, KeyQuota quota, Scans scans) {
         return new EntryTransactions(store, new NamespaceName(protocols.consul().namespace()), quota, scans);
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    StoredQueries consulStoredQueries(Store store, SecureRandom random) {
+        return new StoredQueries(store, new NamespaceName(protocols.consul().namespace()), random::nextLong);
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.CONSUL)
+    UserEvents consulUserEvents(Store store, SecureRandom random) {
+        return new UserEvents(store, new NamespaceName(protocols.consul().namespace()), random::nextLong);
     }
 
     @Bean

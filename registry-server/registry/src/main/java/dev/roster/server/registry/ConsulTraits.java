@@ -18,11 +18,14 @@ public final class ConsulTraits {
     public static final String NODE_META_PREFIX = "nodeMeta.";
     public static final String WARNING_WEIGHT = "warningWeight";
 
+    /** The node of a service whose ID and address another agent had registered first. */
+    public static final String AGENT_NODE = "agentNode";
+
     private ConsulTraits() {}
 
     /** Returns the name of its node. */
     public static String node(RegisteredInstance instance) {
-        String declared = details(instance).get(NODE);
+        String declared = details(instance).getOrDefault(NODE, details(instance).get(AGENT_NODE));
         return declared == null ? nodeOf(instance.registration().endpoint().host()) : declared;
     }
 

@@ -33,6 +33,10 @@ import java.util.Optional;
  * !lease/ID        there while the session lives, on its lease if it has one; KeyQuota counts it
  * !held/ID         all keys that the session holds, and perhaps some that it has held; written with each new lock
  * !sessions        written whenever a session begins or ends
+ * !query/ID        see StoredQueries
+ * !queries         written whenever a query changes
+ * !event/SLOT      see UserEvents
+ * !events          written with each event, so that its version counts them
  * </pre>
  */
 final class Layout {
@@ -52,6 +56,10 @@ final class Layout {
     final Area alive;
     final Area held;
     final Key sessionsChanged;
+    final Area queries;
+    final Key queriesChanged;
+    final Area events;
+    final Key eventsChanged;
 
     /** The store keys that consist of a root and a name. */
     record Area(Key root) {
@@ -80,6 +88,10 @@ final class Layout {
         alive = new Area(tree.own("lease/"));
         held = new Area(tree.own("held/"));
         sessionsChanged = tree.own("sessions");
+        queries = new Area(tree.own("query/"));
+        queriesChanged = tree.own("queries");
+        events = new Area(tree.own("event/"));
+        eventsChanged = tree.own("events");
     }
 
     /** Returns the keys of a prefix as grants name them. */

@@ -7,6 +7,8 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import java.security.SecureRandom;
 import java.util.Random;
+import java.util.concurrent.Executor;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -23,6 +25,11 @@ class ConsulPortConfiguration {
     @Bean
     Queries consulQueries(ReadFence fence, ClusterView cluster, SecureRandom random) {
         return new Queries(fence, cluster, Thread::startVirtualThread, new Random(random.nextLong()));
+    }
+
+    @Bean
+    BlockingReads consulBlockingReads(Queries queries, @Qualifier("watchExecutor") Executor executor) {
+        return new BlockingReads(queries, executor);
     }
 
     @Bean

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,14 +52,21 @@ public final class Fields {
         return objects("body", read(json));
     }
 
+    /** Reads the object of a file, in which a repeated key is a mistake. */
+    public static Fields parseFile(String json) {
+        try {
+            return new Fields("file",
+                    MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(json));
+        } catch (JacksonException e) {
+            throw new ConsulError(400, "Invalid JSON: " + JsonErrors.describe(e, MAX_TOKENS));
+        }
+    }
+
     private static JsonNode read(byte[] json) {
         try {
             return MAPPER.readTree(json);
         } catch (JacksonException e) {
-            // The parser's message repeats a piece of the body, which may be a secret.
-            String place = e.getLocation() == null ? "" : "; see " + e.getLocation().offsetDescription();
-            throw new ConsulError(400,
-                    "Request decode failed: expected JSON of at most " + MAX_TOKENS + " tokens" + place);
+            throw new ConsulError(400, "Request decode failed: " + JsonErrors.describe(e, MAX_TOKENS));
         }
     }
 
@@ -165,7 +173,8 @@ public final class Fields {
         return node;
     }
 
-    private static String folded(String name) {
+    /** Returns a name in the form in which names are compared. */
+    public static String folded(String name) {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 }

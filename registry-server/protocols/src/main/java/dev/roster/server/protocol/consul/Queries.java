@@ -84,6 +84,13 @@ public final class Queries {
         return new Query(request, !request.isStale(), read, changeAfter).begin();
     }
 
+    /** Like {@link #answer}, for a call that never waits, whatever index the client sends. */
+    public CompletableFuture<Response> answerAtOnce(Request request, Supplier<Reading> read) {
+        Query query = new Query(request, request.isConsistent(), read, _ -> new CompletableFuture<>());
+        query.stopWaiting();
+        return query.begin();
+    }
+
     /** Returns the wait time for a {@code wait} parameter, with jitter. */
     static Duration waitOf(String text, RandomGenerator random) {
         Duration asked = text.isEmpty()

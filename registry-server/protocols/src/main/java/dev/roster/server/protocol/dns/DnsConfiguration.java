@@ -5,6 +5,7 @@ import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.protocol.plugin.NamedQueries;
 import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
@@ -13,6 +14,7 @@ import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +29,14 @@ class DnsConfiguration {
     private static final Logger log = LoggerFactory.getLogger("roster.start");
 
     @Bean
-    Zone dnsZone(DnsProperties dns, SharedSettings shared, RegistryIndexes indexes, Ports ports) {
-        RegistryIndex index = indexes.of(new NamespaceName(dns.namespace()));
+    Zone dnsZone(DnsProperties dns, SharedSettings shared, RegistryIndexes indexes, Ports ports,
+            Optional<NamedQueries> queries) {
+        NamespaceName namespace = new NamespaceName(dns.namespace());
+        RegistryIndex index = indexes.of(namespace);
         Caller asker = dns.caller();
         return new Zone(dns.rules(shared.datacenter()), () -> index.recent(asker),
-                () -> ports.url(Protocol.DNS).map(URI::getHost), ThreadLocalRandom::current);
+                () -> ports.url(Protocol.DNS).map(URI::getHost), ThreadLocalRandom::current,
+                name -> queries.flatMap(all -> all.run(asker, namespace, name)));
     }
 
     @Bean

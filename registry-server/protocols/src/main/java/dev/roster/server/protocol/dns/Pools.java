@@ -2,9 +2,11 @@ package dev.roster.server.protocol.dns;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.protocol.plugin.NamedQueries;
 import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.IndexedService;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +23,17 @@ final class Pools {
     private final Cache<IndexedService, Tagged> services = Caffeine.newBuilder().weakKeys().executor(Runnable::run)
             .build();
 
+    private final Cache<List<RegisteredInstance>, Pool> results = Caffeine.newBuilder().weakKeys()
+            .executor(Runnable::run).build();
+
     private record Tagged(Set<String> tags, Map<String, Pool> pools) {}
 
     Pools(boolean onlyPassing) {
         this.onlyPassing = onlyPassing;
+    }
+
+    Pool of(NamedQueries.Found result) {
+        return results.get(result.instances(), Pool::of);
     }
 
     /** Returns the instances that may be called and have a tag, which is in lower case, or empty for all. */

@@ -27,6 +27,9 @@ sealed interface Subject {
     /** A node, whose name may have dots. */
     record Node(String name) implements Subject {}
 
+    /** A prepared query, by its name or id. */
+    record PreparedQuery(String name) implements Subject {}
+
     /** An address that is spelled in the name. */
     record Address(InetAddress address) implements Subject {}
 
@@ -52,6 +55,8 @@ sealed interface Subject {
         return switch (local.getLast()) {
             case "service" -> name.isEmpty() ? new Branch() : service(name);
             case "node" -> name.isEmpty() ? new Branch() : new Node(String.join(".", name));
+            case "query" ->
+                name.isEmpty() || name.equals(List.of(ANY_TAG)) ? new Branch() : query(String.join(".", name));
             case "addr" -> name.isEmpty() ? new Branch() : address(String.join(".", name));
             default -> local.getLast().startsWith("_") ? service(local) : new Nothing();
         };
@@ -75,6 +80,11 @@ sealed interface Subject {
         String service = String.join(".", labels.subList(0, labels.size() - 1)).substring(1);
         String tag = labels.getLast().equals(ANY_TAG) ? "" : labels.getLast().substring(1);
         return service.isEmpty() ? new Nothing() : new Service(List.of(new Reading(service, tag)));
+    }
+
+    private static Subject query(String name) {
+        boolean underscored = name.startsWith("_") && name.endsWith("." + ANY_TAG);
+        return new PreparedQuery(underscored ? name.substring(1, name.lastIndexOf('.')) : name);
     }
 
     private static Subject address(String hex) {

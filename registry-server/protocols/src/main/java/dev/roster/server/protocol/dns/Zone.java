@@ -1,6 +1,8 @@
 package dev.roster.server.protocol.dns;
 
+import dev.roster.server.protocol.plugin.NamedQueries;
 import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
@@ -8,12 +10,14 @@ import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -49,6 +53,13 @@ public final class Zone {
     private final Supplier<Optional<String>> ownHost;
     private final Supplier<RandomGenerator> random;
     private final Pools pools;
+    private final Function<String, Optional<NamedQueries.Found>> queries;
+
+    /** Creates a zone without prepared queries. */
+    public Zone(ZoneRules rules, Supplier<RegistrySnapshot> snapshots, Supplier<Optional<String>> ownHost,
+            Supplier<RandomGenerator> random) {
+        this(rules, snapshots, ownHost, random, _ -> Optional.empty());
+    }
 
     /**
      * Creates the zone.
@@ -56,10 +67,12 @@ public final class Zone {
      * @param snapshots gives the services that DNS may expose; throws while they are not known
      * @param ownHost where clients reach this member
      * @param random gives a generator for the calling thread
+     * @param queries runs the prepared query of a name
      */
-    public Zone(ZoneRules rules, Supplier<RegistrySnapshot> snapshots, Supplier<Optional<String>> ownHost,
-            Supplier<RandomGenerator> random) {
+    Zone(ZoneRules rules, Supplier<RegistrySnapshot> snapshots, Supplier<Optional<String>> ownHost,
+            Supplier<RandomGenerator> random, Function<String, Optional<NamedQueries.Found>> queries) {
         this.rules = rules;
+        this.queries = queries;
         this.domains = rules.domains().stream().map(domain -> Host.name(domain, Name.root).orElseThrow()).toList();
         this.snapshots = snapshots;
         this.ownHost = ownHost;
@@ -112,6 +125,8 @@ public final class Zone {
                     .mapToObj(name.canonicalize()::getLabelString).toList();
             return switch (Subject.of(labels, rules.datacenter())) {
                 case Subject.Service(List<Subject.Reading> readings) -> service(readings);
+                case Subject.PreparedQuery(String query) ->
+                    queries.apply(query).map(this::result).orElseGet(() -> nothing(Rcode.NXDOMAIN));
                 case Subject.Node(String node) ->
                     Nodes.named(registry, node).map(this::node).orElseGet(() -> nothing(Rcode.NXDOMAIN));
                 case Subject.Address(InetAddress address) ->
@@ -131,6 +146,14 @@ public final class Zone {
                 }
             }
             return nothing(Rcode.NXDOMAIN);
+        }
+
+        private Answer result(NamedQueries.Found found) {
+            Duration own = found.ttl();
+            return instances(pools.of(found),
+                    own == null
+                            ? rules.ttlSeconds(ForeignNames.fold(found.service()))
+                            : Math.min(own.toSeconds(), Integer.MAX_VALUE));
         }
 
         private Answer instances(Pool pool, long seconds) {

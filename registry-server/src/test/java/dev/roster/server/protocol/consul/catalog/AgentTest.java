@@ -3,6 +3,8 @@ package dev.roster.server.protocol.consul.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.Counter;
@@ -80,7 +82,6 @@ class AgentTest extends CatalogServerTest {
 
         put("agent/service/register?replace-existing-checks", "{'Name':'$'}");
         assertThat(answer("health/checks/$")).isEmpty();
-        assertRefused("agent/check/register", "{'Name':'$','TTL':'1h'}", 400, "no checks of nodes");
     }
 
     @Test
@@ -200,6 +201,9 @@ class AgentTest extends CatalogServerTest {
             {                                                       | Request decode failed
             {'ID':'$'}                                              | Missing service name
             {'Name':'$','Address':'0.0.0.0'}                        | Invalid service address
+            {'Name':'$','Prot':80}                                  | did you mean Port
+            {'Name':'$','Check':{'TTL':'1s','Stauts':'passing'}}    | did you mean Status
+            {'Name':'$','Check':{'URL':'http://localhost/'}}        | URL
             {'Name':'$','Port':70000}                               | 0 to 65535
             {'Name':'$','Weights':{'Passing':0}}                    | 1 to 65535
             {'Name':'$','Kind':'connect-proxy'}                     | no service mesh
@@ -253,6 +257,67 @@ class AgentTest extends CatalogServerTest {
         assertThat(each("catalog/datacenters", "")).containsExactly("dc1");
         assertThat(answer("acl/token/self").required("Description").asString()).isEqualTo("admin");
         assertRefused("acl/policy", "{}", 501, "Roster's own");
+    }
+
+    @Test
+    void otherUnknownKeysAreAcceptedAndCounted() {
+        Counter unknown = meters.get("roster.consul.troubles").tag("kind", "unknown_key").counter();
+        double before = unknown.count();
+
+        register("'Name':'$','Host':'a','IP':'b','Tags':['a'],'Tag':'a','Check':{'TTL':'1h','Colour':'red'}");
+
+        assertThat(unknown.count()).isGreaterThan(before);
+        assertThat(answer("health/checks/$")).hasSize(1);
+    }
+
+    @Test
+    void twoHostsRegisterTheSameIdAndAddress() {
+        String service = "{'Name':'$','Address':'127.0.0.21','Check':{'TTL':'1h'}}";
+        for (String host : List.of("127.0.0.20", "127.0.0.21", "127.0.0.20", "127.0.0.21")) {
+            from(host, "PUT", "agent/service/register", service);
+            from(host, "PUT", "agent/check/pass/service:$", "");
+        }
+        assertThat(answer("health/service/$?passing")).hasSize(2);
+
+        from("127.0.0.20", "PUT", "agent/service/deregister/$", "");
+        from("127.0.0.21", "PUT", "agent/service/register", service);
+        assertThat(each("health/service/$", "/Node/Node")).containsExactly("127-0-0-21-from-127-0-0-21");
+
+        put("catalog/deregister", "{'Node':'127-0-0-21-from-127-0-0-21'}");
+        assertThat(answer("health/service/$")).isEmpty();
+    }
+
+    @Test
+    void aNomadClientIsNotShownTheServicesOfAnotherUser() {
+        register("'Name':'$','ID':'_nomad-task-$'");
+        register("'Name':'$'");
+        Caller other = caller("nomad-2", "127.0.0.1");
+
+        assertThat(answer("agent/services").propertyNames()).contains("_nomad-task-" + name);
+        assertThat(new Agents(false, new OperatorWarnings(new SimpleMeterRegistry())).services(snapshot(other), other))
+                .map(instance -> ForeignRegistration.of(instance).id()).contains(name)
+                .doesNotContain("_nomad-task-" + name);
+    }
+
+    @Test
+    void anInvalidHostNameIsReachedAtTheAddressOfItsClient() {
+        register("'Name':'$','Address':'Büro-PC','Port':80");
+        put("agent/service/maintenance/$?enable=true", "");
+
+        assertThat(each("health/service/$", "/Service/Address")).containsExactly("Büro-PC");
+        assertThat(snapshot(caller("admin", "127.0.0.1")).find(name).orElseThrow().instances())
+                .map(instance -> instance.registration().endpoint().host()).containsExactly("127.0.0.1");
+    }
+
+    @Test
+    void debugConfigHasWhatNomadReads() {
+        JsonNode config = answer("agent/self").required("DebugConfig");
+
+        assertThat(config.required("HTTPPort").asInt()).isEqualTo(port(Protocol.CONSUL));
+        assertThat(config.required("DNSPort").asInt()).isEqualTo(port(Protocol.DNS));
+        assertThat(config.required("GRPCPort").asInt()).isEqualTo(-1);
+        assertThat(config.required("ConnectEnabled").asBoolean()).isFalse();
+        assertThat(config.required("DNSAddrs").isArray()).isTrue();
     }
 
     private String tokenForOwnService() {

@@ -13,7 +13,9 @@ import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -42,7 +44,7 @@ abstract class CatalogServerTest extends ServerTest {
     void removeOwnServices() {
         Caller admin = caller("admin", "127.0.0.1");
         Registrar.all(snapshot(admin)).map(RegisteredInstance::key)
-                .filter(key -> key.service().name().value().startsWith(name))
+                .filter(key -> key.service().name().value().startsWith(name) || key.id().value().contains(name))
                 .forEach(key -> AuditContext.outside(() -> catalog.deregister(admin, key)));
     }
 
@@ -55,7 +57,7 @@ abstract class CatalogServerTest extends ServerTest {
     }
 
     final String expand(String text) {
-        return text.replace("$", name).replace('\'', '"');
+        return text.replaceAll("\\$(?!\\{)", name).replace('\'', '"');
     }
 
     final HttpResponse<String> call(String token, String method, String path, String body) {
@@ -104,5 +106,24 @@ abstract class CatalogServerTest extends ServerTest {
     static JsonNode succeeded(HttpResponse<String> response) {
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
         return JsonMapper.shared().readTree(response.body());
+    }
+
+    /** Calls from another loopback address, which is another agent. */
+    final JsonNode from(String address, String method, String path, String body) {
+        URI uri = URI.create("http://127.0.0.1:" + port(Protocol.CONSUL) + "/v1/" + expand(path));
+        HttpRequest request = HttpRequest.newBuilder(uri).timeout(PATIENCE).header("X-Consul-Token", adminToken())
+                .method(method, HttpRequest.BodyPublishers.ofString(expand(body))).build();
+        try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .localAddress(InetAddress.ofLiteral(address)).build()) {
+            return succeeded(client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join());
+        }
+    }
+
+    /** Returns a token with the role application on one name of a kind. */
+    final String tokenOn(String kind, String granted) {
+        return api("POST", "tokens", """
+                {'description':'$','role':'application','ttl':'PT10M',
+                 'grants':[{'namespace':'default','grants':[{'role':'application','kind':'%s','name':'%s'}]}]}"""
+                .formatted(kind, granted)).required("secret").asString();
     }
 }

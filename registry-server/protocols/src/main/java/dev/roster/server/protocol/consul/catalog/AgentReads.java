@@ -6,6 +6,7 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.Lookups.Found;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
@@ -48,8 +49,14 @@ final class AgentReads {
     private Found checks(Caller caller, Request request, RegistrySnapshot seen) {
         Predicate<Wire.Check> filter = Lookups.filter(request, Wire.Check.class);
         return Found.ofAll(seen, () -> Wire.reply(Wire.keyed(
-                agents.services(seen, caller).stream().flatMap(AgentReads::checksOf).filter(filter),
+                agents.instances(seen, caller).flatMap(AgentReads::checksWithoutCopies).filter(filter),
                 Wire.Check::checkId)));
+    }
+
+    private static Stream<Wire.Check> checksWithoutCopies(RegisteredInstance instance) {
+        List<String> copies = DeclaredCheck.copied(ConsulTraits.details(instance)).stream().map(DeclaredCheck::id)
+                .toList();
+        return checksOf(instance).filter(check -> !check.serviceId().isEmpty() || !copies.contains(check.checkId()));
     }
 
     private static Stream<Wire.Check> checksOf(RegisteredInstance instance) {

@@ -15,6 +15,7 @@ import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The changes below {@code /v1/agent}: services, checks, their reports, and maintenance. */
@@ -34,6 +36,7 @@ final class AgentWrites {
     private final Agents agents;
     private final CheckReader checks;
     private final OperatorWarnings troubles;
+    private final NodeCheckInstances nodeChecks;
 
     AgentWrites(Registrar registrar, InstanceHealth health, Agents agents, CheckReader checks,
             OperatorWarnings troubles) {
@@ -42,6 +45,7 @@ final class AgentWrites {
         this.agents = agents;
         this.checks = checks;
         this.troubles = troubles;
+        this.nodeChecks = new NodeCheckInstances(registrar, troubles);
     }
 
     List<Endpoint> endpoints() {
@@ -76,20 +80,36 @@ final class AgentWrites {
 
     private void register(Caller caller, Request request) {
         try {
-            DeclaredService service = ServiceReader.read(request.json(), caller.address(), checks)
-                    .with(DeclaredService.AGENT, caller.address())
-                    .with(DeclaredService.REGISTERED_BY, caller.name().equals(Caller.ANONYMOUS) ? null : caller.name());
+            DeclaredService service = ServiceReader
+                    .read(troubles.checked(caller, request, KnownKeys.SERVICE), caller.address(), checks).from(caller);
             RegistrySnapshot seen = registrar.forChange(caller);
-            registrar.register(caller, seen,
-                    service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service)),
-                    request.flag("replace-existing-checks"),
-                    present -> isCritical(present) || agents.isOvertaken(seen, caller, service.id(), present));
+            registerBesideOthers(caller, seen,
+                    service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service))
+                            .withNodeResults(NodeCheckInstances.results(registrar, caller.address())),
+                    request.flag("replace-existing-checks"));
             troubles.noteUnsupported(caller, service.checks());
         } catch (RuntimeException e) {
             // Warn about any failure: Spring's client ignores the response and does not retry.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, caller,
                     "a registration has failed: " + e.getMessage());
             throw e;
+        }
+    }
+
+    /** If another agent has the same ID at the same address, the service gets a node of its own, and stays there. */
+    private void registerBesideOthers(Caller caller, RegistrySnapshot seen, DeclaredService service,
+            boolean replaceChecks) {
+        Predicate<RegisteredInstance> isStale = present -> isCritical(present)
+                || agents.isOvertaken(seen, caller, service.id(), present);
+        DeclaredService apart = service.with(ConsulTraits.AGENT_NODE,
+                service.node() + "-from-" + ConsulTraits.nodeOf(caller.address()));
+        boolean isApart = Registrar.onNode(seen, apart.node()).stream()
+                .anyMatch(other -> ForeignRegistration.of(other).id().equals(service.id()));
+        try {
+            registrar.register(caller, seen, isApart ? apart : service, replaceChecks, isStale,
+                    present -> agents.isOfAnother(present, caller));
+        } catch (Registrar.TakenException _) {
+            registrar.register(caller, seen, apart, replaceChecks, isStale, _ -> false);
         }
     }
 
@@ -143,8 +163,16 @@ final class AgentWrites {
     }
 
     private void registerCheck(Caller caller, Request request) {
-        Fields fields = request.json();
-        RegisteredInstance instance = service(caller, CheckReader.serviceId(fields));
+        Fields fields = troubles.checked(caller, request, KnownKeys.CHECK);
+        String serviceId = CheckReader.serviceId(fields);
+        if (serviceId.isEmpty()) {
+            // It decides about every service that this host has or will have.
+            caller.require(Role.APPLICATION, AccessScope.every(AccessScope.Kind.SERVICES, registrar.namespace()));
+            registrar.register(caller, registrar.forChange(caller),
+                    NodeCheckInstances.declare(fields, caller.address(), checks).from(caller), true);
+            return;
+        }
+        RegisteredInstance instance = service(caller, serviceId);
         List<DeclaredCheck> check = List.of(checks.read(fields, fields.text("Name"), ForeignRegistration.of(instance)));
         registrar.amend(caller, instance.key(), service -> service.withChecks(check));
         troubles.noteUnsupported(caller, check);
@@ -154,7 +182,8 @@ final class AgentWrites {
         String id = request.requireRest("Missing check ID");
         RegisteredInstance instance = agents.only(registrar.forChange(caller), caller, DeclaredService.checkAlias(id))
                 .orElseThrow(() -> unknown(caller, "check", id));
-        registrar.amend(caller, instance.key(), service -> service.withoutCheck(id));
+        registrar.removeCheck(caller, instance, id);
+        nodeChecks.afterChange(instance);
     }
 
     private void update(Caller caller, Request request) {
@@ -170,6 +199,7 @@ final class AgentWrites {
             throw new ConsulError(500, "CheckID \"" + id + "\" does not have associated TTL");
         }
         health.report(caller, instance.key(), check, status, Wire.cut(output));
+        nodeChecks.afterChange(instance);
     }
 
     /** Contacts the leader only if this member does not know the check. */

@@ -2,6 +2,7 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
@@ -9,6 +10,7 @@ import dev.roster.server.security.Caller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resolves a service id to an instance. Consul has an agent per host, and ids are unique only there: Spring gives all
@@ -29,8 +31,25 @@ final class Agents {
 
     /** Returns the services of a caller's agent, the oldest first. */
     List<RegisteredInstance> services(RegistrySnapshot snapshot, Caller caller) {
+        return instances(snapshot, caller).filter(instance -> !NodeCheckInstances.isNodeCheck(instance)).toList();
+    }
+
+    /** Returns its services and its {@link NodeCheckInstances}. */
+    Stream<RegisteredInstance> instances(RegistrySnapshot snapshot, Caller caller) {
         return (shared ? Registrar.all(snapshot).filter(Agents::hasAgent) : atAddress(snapshot, caller).stream())
-                .sorted(BY_AGE).toList();
+                .filter(instance -> !isOfAnotherNomad(instance, caller)).sorted(BY_AGE);
+    }
+
+    /** A Nomad client deregisters every service of its agent that has Nomad's prefix and that it does not run. */
+    private static boolean isOfAnotherNomad(RegisteredInstance instance, Caller caller) {
+        String user = ConsulTraits.details(instance).getOrDefault(DeclaredService.REGISTERED_BY, caller.name());
+        return !user.equals(caller.name()) && ForeignRegistration.of(instance).id().startsWith("_nomad-");
+    }
+
+    /** Returns whether another agent has registered an instance, so that the caller must not replace it. */
+    boolean isOfAnother(RegisteredInstance instance, Caller caller) {
+        return !shared && !ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT, caller.address())
+                .equals(caller.address());
     }
 
     static List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {
@@ -78,8 +97,11 @@ final class Agents {
     private List<RegisteredInstance> candidates(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> all = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
                 .filter(Agents::hasAgent).toList();
-        List<RegisteredInstance> own = all.stream().filter(instance -> host(instance).equals(caller.address())
-                || has(instance, DeclaredService.AGENT, caller.address())).toList();
+        List<RegisteredInstance> own = all.stream()
+                .filter(instance -> has(instance, DeclaredService.AGENT, caller.address())).toList();
+        if (own.isEmpty()) {
+            own = all.stream().filter(instance -> host(instance).equals(caller.address())).toList();
+        }
         return shared && own.isEmpty() ? all : own;
     }
 

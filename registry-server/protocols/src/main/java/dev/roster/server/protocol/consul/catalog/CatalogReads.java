@@ -14,6 +14,7 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,8 @@ final class CatalogReads {
             Predicate<T> filter = Lookups.filter(request, form);
             Function<IndexedService, Response> answer = service -> answers.get(
                     new Question(service.key(), service.changedAt(), form, selection, request.text("filter")),
-                    _ -> Wire.reply(selection.from(service).flatMap(entries).filter(filter).iterator()));
+                    _ -> Wire.reply(selection.from(service).filter(ShownInstance::isService).flatMap(entries)
+                            .filter(filter).iterator()));
             return Found.ofService(name, seen, "",
                     () -> seen.find(name).map(answer).orElseGet(() -> Wire.reply(List.of())));
         });
@@ -118,10 +120,17 @@ final class CatalogReads {
 
     private Found services(Request request, RegistrySnapshot seen) {
         if (!request.has("filter") && !request.has("node-meta")) {
-            return Found.ofNames(seen, () -> tagsByName(seen.services().stream().filter(IndexedService::hasInstances),
-                    service -> ShownInstance.serviceName(service.instances().getFirst()), IndexedService::tags));
+            return Found
+                    .ofNames(seen,
+                            () -> tagsByName(
+                                    seen.services().stream()
+                                            .filter(service -> !service.instances().stream()
+                                                    .allMatch(NodeCheckInstances::isNodeCheck)),
+                                    service -> ShownInstance.serviceName(service.instances().getFirst()),
+                                    IndexedService::tags));
         }
-        Stream<Wire.CatalogEntry> entries = Selection.of(request).from(seen).map(this::catalogEntry)
+        Stream<Wire.CatalogEntry> entries = Selection.of(request).from(seen).filter(ShownInstance::isService)
+                .map(this::catalogEntry)
                 .filter(Lookups.filter(request, Wire.CatalogEntry.class));
         return Found.ofAll(seen,
                 () -> tagsByName(entries, Wire.CatalogEntry::serviceName, Wire.CatalogEntry::serviceTags));
@@ -144,7 +153,8 @@ final class CatalogReads {
     private Found node(Request request, RegistrySnapshot seen, boolean keyed) {
         record NodeServices(Wire.@Nullable Node node, @Nullable Object services) {}
         List<ShownInstance> instances = onNode(request, seen);
-        Stream<Wire.Service> services = instances.stream().map(one -> one.service(datacenter))
+        Stream<Wire.Service> services = instances.stream().filter(ShownInstance::isService)
+                .map(one -> one.service(datacenter))
                 .filter(Lookups.filter(request, Wire.Service.class));
         if (instances.isEmpty()) {
             return Found.ofAll(seen, () -> Wire.reply(keyed ? null : new NodeServices(null, null)));
@@ -158,10 +168,11 @@ final class CatalogReads {
                 .toList();
     }
 
-    /** Each instance has the checks of its node, which are listed once. */
+    /** Each instance has the checks of its node, which are listed once, the originals before their copies. */
     private static Found checks(Request request, RegistrySnapshot seen, Stream<ShownInstance> instances, String state) {
         Set<List<String>> listed = new HashSet<>();
-        Stream<Wire.Check> checks = instances.flatMap(one -> one.checks().stream())
+        Stream<Wire.Check> checks = instances.sorted(Comparator.comparing(ShownInstance::isService))
+                .flatMap(one -> one.checks().stream())
                 .filter(check -> state.equals("any") || state.equals(check.status()))
                 .filter(check -> !check.serviceId().isEmpty() || listed.add(List.of(check.node(), check.checkId())))
                 .filter(Lookups.filter(request, Wire.Check.class));

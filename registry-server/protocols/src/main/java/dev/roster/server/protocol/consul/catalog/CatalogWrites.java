@@ -29,10 +29,12 @@ import java.util.stream.Stream;
 final class CatalogWrites {
     private final Registrar registrar;
     private final String datacenter;
+    private final OperatorWarnings troubles;
 
-    CatalogWrites(Registrar registrar, String datacenter) {
+    CatalogWrites(Registrar registrar, String datacenter, OperatorWarnings troubles) {
         this.registrar = registrar;
         this.datacenter = datacenter;
+        this.troubles = troubles;
     }
 
     List<Endpoint> endpoints() {
@@ -60,7 +62,7 @@ final class CatalogWrites {
     }
 
     private Response register(Caller caller, Request request) {
-        Fields fields = request.json();
+        Fields fields = troubles.checked(caller, request, KnownKeys.CATALOG);
         RegistrySnapshot seen = registrar.forChange(caller);
         List<RegisteredInstance> present = seen.withAlias(ConsulTraits.PROTOCOL, ConsulTraits.nodeAlias(node(fields)));
         NodeUpdate node = readNode(fields, present);
@@ -136,7 +138,7 @@ final class CatalogWrites {
             UnaryOperator<DeclaredService> removal = declared -> declared.withoutCheck(check);
             List<RegisteredInstance> changed = changedBy(removal, present);
             Registrar.requireAll(caller, changed);
-            changed.forEach(instance -> registrar.amend(caller, instance.key(), removal));
+            changed.forEach(instance -> registrar.removeCheck(caller, instance, check));
         } else {
             List<RegisteredInstance> gone = present.stream()
                     .filter(instance -> instance.origin(ConsulTraits.PROTOCOL) != null)

@@ -42,7 +42,9 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
 
     /** Distinguishes a check from the empty object that clients send in place of none. */
     static boolean definesCheck(Fields fields) {
-        return isScript(fields) || !kind(fields).isEmpty() || time(fields, "Interval").isPresent();
+        return isScript(fields) || !kind(fields).isEmpty() || time(fields, "Interval").isPresent()
+                || KnownKeys.CHECK.inRequest(fields).stream().map(fields::node)
+                        .anyMatch(value -> value.isString() && !value.stringValue().isEmpty());
     }
 
     /** Returns the id that a check gives itself. */
@@ -50,15 +52,18 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         return ServiceReader.textOr(fields, "CheckID", ServiceReader.textOr(fields, "ID", otherwise));
     }
 
-    /** Returns the service of a check that is defined on its own. */
+    /** Returns the service of a check that is defined on its own; empty for a check of the node. */
     static String serviceId(Fields fields) {
         if (fields.text("Name").isEmpty()) {
             throw new ConsulError(400, "Missing check name");
         }
-        if (fields.text("ServiceID").isEmpty()) {
-            throw new ConsulError(400, "Roster makes no checks of nodes: give the check a ServiceID");
-        }
         return fields.text("ServiceID");
+    }
+
+    /** Returns the host that a check calls, unless that is the local one. */
+    static Optional<String> calledHost(Fields fields) {
+        return CALLS.stream().map(call -> TARGET.matcher(fields.text(call))).filter(Matcher::matches)
+                .map(target -> bare(target.group("host"))).filter(host -> !OWN_HOST.contains(host)).findFirst();
     }
 
     static CheckStatus status(Fields fields) {
@@ -91,7 +96,8 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
             throw new ConsulError(400, "Scripts are disabled on this agent; have the script report to a TTL check");
         }
         if (kind.isEmpty()) {
-            throw new ConsulError(400, "Invalid check: it needs a TTL above 0, or one of HTTP, TCP and GRPC");
+            throw new ConsulError(400, "Invalid check: it needs a TTL above 0, or one of HTTP, TCP and GRPC. It has "
+                    + Wire.cut(fields.names().toString()));
         }
         if (CALLS.contains(kind) != time(fields, "Interval").isPresent()) {
             throw new ConsulError(400, "Invalid check: Interval must be " + (CALLS.contains(kind) ? "> 0" : "left out")

@@ -4,14 +4,19 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.security.Caller;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,11 +37,12 @@ public final class ClusterReads {
             "Use 'bin/roster members'", List.of("operator/", "agent/join/", "agent/leave", "agent/force-leave/"),
             "Use 'bin/roster backup'", List.of("snapshot"),
             "The folder of definitions is read again by itself", List.of("agent/reload"),
-            "Roster has no events, prepared queries or coordinates",
-            List.of("event/", "query/", "coordinate/"));
+            "Roster has no network coordinates", List.of("coordinate/"));
 
     private final ClusterView cluster;
     private final String datacenter;
+    private final Ports ports;
+    private final boolean secured;
 
     /** The versions are those of Consul's gossip, which clients require although Roster has no gossip. */
     private record Member(String name, String addr, int port, Map<String, String> tags, int status, int protocolMin,
@@ -45,9 +51,11 @@ public final class ClusterReads {
     private record Config(String datacenter, String primaryDatacenter, String nodeName, String nodeId, String revision,
             boolean server, String version) {}
 
-    public ClusterReads(ClusterView cluster, String datacenter) {
+    public ClusterReads(ClusterView cluster, String datacenter, Ports ports, boolean secured) {
         this.cluster = cluster;
         this.datacenter = datacenter;
+        this.ports = ports;
+        this.secured = secured;
     }
 
     /** Returns its endpoints. Clients query the leader without a token, as a connectivity check. */
@@ -90,7 +98,7 @@ public final class ClusterReads {
     private Member member(ClusterMember member) {
         Wire.Address at = Wire.Address.parse(address(member));
         Map<String, String> tags = Map.of("role", "consul", "dc", datacenter, "id", Wire.uuid(member.id()), "port",
-                Integer.toString(at.port()), "build", VERSION + ":roster", "vsn", "2");
+                Integer.toString(at.port()), "build", VERSION + ":roster", "vsn", "2", "segment", "");
         return new Member(member.id(), at.address(), at.port(), tags, member.reachable() ? ALIVE : FAILED, 1, 5, 2, 2,
                 5, 4);
     }
@@ -104,8 +112,23 @@ public final class ClusterReads {
         Map<String, String> consul = Map.of("server", "true", "leader", Boolean.toString(state.isLedByMember()),
                 "leader_addr", leader());
         return Map.of("Config", new Config(datacenter, datacenter, node, Wire.uuid(node), "roster", true, VERSION),
-                "DebugConfig", Map.of(), "Member", self, "Meta", Map.of(), "Stats",
+                "DebugConfig", debugConfig(node), "Member", self, "Meta", Map.of(), "Stats",
                 Map.of("consul", consul, "raft", Map.of("term", Long.toString(state.term()))));
+    }
+
+    /** The settings by which clients such as Nomad detect features. A port that is off is -1. */
+    private Map<String, Object> debugConfig(String node) {
+        Map<String, Object> config = new TreeMap<>(Map.of("Datacenter", datacenter, "PrimaryDatacenter", datacenter,
+                "NodeName", node, "NodeID", Wire.uuid(node), "Version", VERSION, "ServerMode", true, "ACLsEnabled",
+                secured,
+                "ConnectEnabled", false, "GRPCPort", -1, "GRPCTLSPort", -1));
+        Optional<URI> own = ports.url(Protocol.CONSUL);
+        Map.of("HTTP", own.filter(_ -> !ports.hasTls()), "HTTPS", own.filter(_ -> ports.hasTls()), "DNS",
+                ports.url(Protocol.DNS)).forEach((name, url) -> {
+                    config.put(name + "Port", url.map(URI::getPort).orElse(-1));
+                    config.put(name + "Addrs", url.stream().map(at -> "tcp://" + at.getAuthority()).toList());
+                });
+        return config;
     }
 
     private static Map<String, Object> token(Caller caller) {

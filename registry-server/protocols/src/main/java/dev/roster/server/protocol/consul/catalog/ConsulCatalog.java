@@ -2,9 +2,13 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.inventory.ProtocolReads;
+import dev.roster.server.kv.consul.StoredQueries;
+import dev.roster.server.kv.consul.UserEvents;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.RemoteInstances;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.Caller;
@@ -13,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Assembles the endpoints for Consul's services. */
@@ -48,8 +53,21 @@ public final class ConsulCatalog {
         CheckReader checks = new CheckReader(settings.deregisterAfter(), settings.unverifiedTls());
         return Stream.of(new AgentWrites(registrar, health, agents, checks, troubles).endpoints(),
                 new AgentReads(lookups, agents, settings.datacenter()).endpoints(),
-                new CatalogWrites(registrar, settings.datacenter()).endpoints(),
+                new CatalogWrites(registrar, settings.datacenter(), troubles).endpoints(),
                 new CatalogReads(lookups, settings.datacenter()).endpoints()).flatMap(List::stream).toList();
+    }
+
+    EventEndpoints events(UserEvents events, BlockingReads reads) {
+        return new EventEndpoints(events, reads, registrar, new Agents(settings.sharedAgent(), troubles));
+    }
+
+    PreparedQueries preparedQueries(StoredQueries stored, RemoteInstances remote, RandomGenerator random) {
+        return new PreparedQueries(settings.namespace(), stored,
+                new QueryRunner(settings.namespace(), settings.datacenter(), remote), index, troubles, random);
+    }
+
+    NodeCheckInstances nodeChecks() {
+        return new NodeCheckInstances(registrar, troubles);
     }
 
     /** Returns the definitions in a folder. */

@@ -5,20 +5,27 @@ import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
+import dev.roster.server.kv.consul.StoredQueries;
+import dev.roster.server.kv.consul.UserEvents;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.plugin.SharedSettings;
+import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.RemoteInstances;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndexes;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,8 +50,31 @@ class ConsulCatalogConfiguration {
     }
 
     @Bean
-    Routes consulClusterRoutes(Router router, ClusterView cluster) {
-        return router.routes(new ClusterReads(cluster, router.datacenter()).endpoints());
+    Routes consulEventRoutes(Router router, ConsulCatalog catalog, UserEvents events, BlockingReads reads) {
+        return router.routes(catalog.events(events, reads).endpoints());
+    }
+
+    @Bean
+    PreparedQueries consulPreparedQueries(ConsulCatalog catalog, StoredQueries stored, RemoteInstances remote,
+            SecureRandom random) {
+        return catalog.preparedQueries(stored, remote, new Random(random.nextLong()));
+    }
+
+    @Bean
+    Routes consulQueryRoutes(Router router, PreparedQueries prepared, Queries queries, BlockingReads reads) {
+        return router.routes(prepared.endpoints(queries, reads));
+    }
+
+    @Bean
+    Job consulNodeCheckJob(ConsulCatalog catalog, ClusterView cluster, RestoreSeed seed) {
+        return Job.every("consul-node-checks", Duration.ofMillis(500), catalog.nodeChecks()::copyResults).leaderOnly()
+                .onlyIf(() -> cluster.state().isReady() && seed.isSettled());
+    }
+
+    @Bean
+    Routes consulClusterRoutes(Router router, ClusterView cluster, Ports ports, SharedSettings shared) {
+        return router
+                .routes(new ClusterReads(cluster, router.datacenter(), ports, shared.securityEnabled()).endpoints());
     }
 
     @Bean
@@ -62,10 +92,8 @@ class ConsulCatalogConfiguration {
             return null;
         }
         DefinitionFolder folder = catalog.definitions(path);
-        try {
-            folder.verify();
-        } catch (IOException e) {
-            throw new StartRefusedException("Consul's service definitions cannot be read: " + e.getMessage(),
+        if (!Files.isDirectory(path)) {
+            throw new StartRefusedException("Consul's service definitions cannot be read: " + path + " is no folder",
                     "Correct that, or change roster.protocol.consul.definitions.");
         }
         return Job.every("consul-definitions", Duration.ofSeconds(5), folder::apply).leaderOnly()

@@ -11,6 +11,7 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
+import dev.roster.server.security.Caller;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,12 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     /** The name of the file that defines it. */
     static final String FILE = "file";
 
+    /** Marks one of the {@link NodeCheckInstances}. As an alias, it also finds the services with their results. */
+    static final String NODE_CHECK = "ofNode";
+
+    /** Where it is reached, if its address is no valid host name. */
+    private static final String FALLBACK_HOST = "fallbackHost";
+
     static final String MAINTENANCE = "maintenance";
     static final String NODE_MAINTENANCE = "nodeMaintenance";
     static final String TAG_OVERRIDE = "enableTagOverride";
@@ -60,7 +67,7 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
             return Optional.empty();
         }
         Map<String, String> details = new HashMap<>(ConsulTraits.details(instance));
-        details.keySet().removeIf(name -> name.startsWith("check."));
+        details.keySet().removeIf(name -> name.startsWith(DeclaredCheck.OWN));
         return Optional
                 .of(new DeclaredService(ForeignRegistration.of(instance), instance.registration().traits().weight(),
                         details, DeclaredCheck.of(instance)));
@@ -83,12 +90,21 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         return "agent:" + address;
     }
 
+    static String nodeCheckAlias(String agent) {
+        return "node-check:" + agent;
+    }
+
+    boolean isNodeCheck() {
+        return details.containsKey(NODE_CHECK);
+    }
+
     String id() {
         return declared.id();
     }
 
     String node() {
-        return details.getOrDefault(ConsulTraits.NODE, ConsulTraits.nodeOf(ForeignNames.host(declared.host())));
+        return details.getOrDefault(ConsulTraits.NODE,
+                details.getOrDefault(ConsulTraits.AGENT_NODE, ConsulTraits.nodeOf(ForeignNames.host(declared.host()))));
     }
 
     InstanceKey key(NamespaceName namespace) {
@@ -99,6 +115,21 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     DeclaredService with(String detail, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(details);
         changed.compute(detail, (_, _) -> value);
+        return new DeclaredService(declared, weight, changed, checks);
+    }
+
+    /** Returns a copy that belongs to the caller's agent. */
+    DeclaredService from(Caller caller) {
+        return with(AGENT, caller.address())
+                .with(REGISTERED_BY, caller.name().equals(Caller.ANONYMOUS) ? null : caller.name())
+                .with(FALLBACK_HOST, ForeignNames.isHost(declared.host()) ? null : caller.address());
+    }
+
+    /** Returns a copy with other {@link NodeCheckInstances#results}. */
+    DeclaredService withNodeResults(Map<String, String> results) {
+        Map<String, String> changed = new HashMap<>(details);
+        changed.keySet().removeIf(name -> name.startsWith(DeclaredCheck.COPIED));
+        changed.putAll(results);
         return new DeclaredService(declared, weight, changed, checks);
     }
 
@@ -136,15 +167,15 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     Registration registration() {
         Map<String, String> all = new HashMap<>(details);
         List<Check> judged = new ArrayList<>();
-        for (int i = 0; i < checks.size(); i++) {
-            checks.get(i).write(i, all);
-            if (checks.get(i).result() instanceof DeclaredCheck.Judged(Check check)) {
+        DeclaredCheck.write(DeclaredCheck.OWN, checks, all);
+        for (DeclaredCheck one : checks) {
+            if (one.result() instanceof DeclaredCheck.Judged(Check check)) {
                 judged.add(check);
             }
         }
         Map<String, String> meta = declared.metadata();
         boolean secure = Boolean.parseBoolean(meta.get("secure")) || declared.tags().contains("secure=true");
-        return new Registration(declared.endpoint(secure, Map.of()), null, status(),
+        return new Registration(declared.orAt(details.get(FALLBACK_HOST)).endpoint(secure, Map.of()), null, status(),
                 declared.traits(meta.get("zone"), null, meta.get("version"), weight), judged,
                 declared.origin(ConsulTraits.PROTOCOL, all, aliases()));
     }
@@ -153,7 +184,7 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         if (details.containsKey(MAINTENANCE) || details.containsKey(NODE_MAINTENANCE)) {
             return InstanceStatus.OUT_OF_SERVICE;
         }
-        CheckStatus worst = checks.stream()
+        CheckStatus worst = Stream.concat(checks.stream(), DeclaredCheck.copied(details).stream())
                 .map(check -> check.result() instanceof DeclaredCheck.Fixed fixed
                         ? fixed.status()
                         : CheckStatus.PASSING)
@@ -176,6 +207,15 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
             aliases.add(agentAlias(agent));
             checks.stream().filter(check -> check.type().equals("ttl"))
                     .forEach(check -> aliases.add(reportAlias(check.id(), agent)));
+        }
+        if (details.containsKey(ConsulTraits.AGENT_NODE)) {
+            aliases.add(ConsulTraits.nodeAlias(node()));
+        }
+        if (isNodeCheck()) {
+            aliases.add(nodeCheckAlias(agent == null ? ForeignNames.host(declared.host()) : agent));
+        }
+        if (isNodeCheck() || !DeclaredCheck.copied(details).isEmpty()) {
+            aliases.add(NODE_CHECK);
         }
         if (details.containsKey(FILE)) {
             aliases.add(FILE);

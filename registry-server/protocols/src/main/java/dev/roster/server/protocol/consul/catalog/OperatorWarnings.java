@@ -1,8 +1,11 @@
 package dev.roster.server.protocol.consul.catalog;
 
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +21,7 @@ final class OperatorWarnings {
     private static final Logger log = LoggerFactory.getLogger(OperatorWarnings.class);
 
     enum Kind {
-        REFUSED_REGISTRATION, UNSUPPORTED_CHECK, UNKNOWN_ID, AMBIGUOUS_ID, BROKEN_DEFINITIONS
+        REFUSED_REGISTRATION, UNSUPPORTED_CHECK, UNKNOWN_ID, AMBIGUOUS_ID, BROKEN_DEFINITIONS, UNKNOWN_KEY
     }
 
     private final MeterRegistry meters;
@@ -34,9 +37,29 @@ final class OperatorWarnings {
     void note(Kind kind, Caller caller, String what) {
         counter(kind).increment();
         if (isDue(kind)) {
-            log.warn("Consul, {} at {}: {}", caller.name(), caller.address(),
-                    what.substring(0, Math.min(what.length(), MAX_LOGGED_CHARACTERS)).replaceAll("\\p{Cntrl}", " "));
+            log(caller, what);
         }
+    }
+
+    /** Counts problems that last, and logs each of them once: when it is not among those noted before. */
+    void noteLasting(Kind kind, Caller caller, Collection<String> now, Collection<String> before) {
+        counter(kind).increment(now.size());
+        now.stream().filter(what -> !before.contains(what)).forEach(what -> log(caller, what));
+    }
+
+    private static void log(Caller caller, String what) {
+        log.warn("Consul, {} at {}: {}", caller.name(), caller.address(),
+                what.substring(0, Math.min(what.length(), MAX_LOGGED_CHARACTERS)).replaceAll("\\p{Cntrl}", " "));
+    }
+
+    /** Reads the body of a request; rejects misspelt keys and notes other unknown ones. */
+    Fields checked(Caller caller, Request request, KnownKeys keys) {
+        Fields fields = request.json();
+        List<String> unknown = keys.inRequest(fields);
+        if (!unknown.isEmpty()) {
+            note(Kind.UNKNOWN_KEY, caller, "unknown keys are ignored: " + unknown);
+        }
+        return fields;
     }
 
     /** Notes those checks for the agent that members cannot run. */

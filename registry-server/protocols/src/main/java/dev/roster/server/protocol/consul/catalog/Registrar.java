@@ -72,19 +72,34 @@ final class Registrar {
 
     /** Registers a service in place of the one with its node and id, even if that has another name. */
     void register(Caller caller, RegistrySnapshot seen, DeclaredService service, boolean replaceChecks) {
-        register(caller, seen, service, replaceChecks, _ -> false);
+        register(caller, seen, service, replaceChecks, _ -> false, _ -> false);
     }
 
-    /** Registers a service, and rewrites an unchanged one if it is stale. */
+    /** Another agent has registered a service's ID and address. */
+    static final class TakenException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /**
+     * Registers a service, and rewrites an unchanged one if it is stale.
+     *
+     * @throws TakenException if the instance that it would replace is taken
+     */
     void register(Caller caller, RegistrySnapshot seen, DeclaredService service, boolean replaceChecks,
-            Predicate<RegisteredInstance> isStale) {
+            Predicate<RegisteredInstance> isStale, Predicate<RegisteredInstance> isTaken) {
         InstanceKey key = service.key(namespace);
         RegisteredInstance renamed = seen.withAlias(ConsulTraits.PROTOCOL, DeclaredService.idAlias(service.id()))
                 .stream().filter(other -> other.key().id().equals(key.id()) && !other.key().equals(key)).findFirst()
                 .orElse(null);
         var _ = catalog.merge(caller, key, renamed == null ? null : renamed.key(), isStale,
-                present -> DeclaredService.of(present == null ? renamed : present)
-                        .map(before -> service.after(before, replaceChecks)).orElse(service).registration());
+                present -> {
+                    RegisteredInstance replaced = present == null ? renamed : present;
+                    if (replaced != null && isTaken.test(replaced)) {
+                        throw new TakenException();
+                    }
+                    return DeclaredService.of(replaced).map(before -> service.after(before, replaceChecks))
+                            .orElse(service).registration();
+                });
     }
 
     /** Changes a definition, but not its address. The change may be applied more than once. */
@@ -102,6 +117,14 @@ final class Registrar {
         return DeclaredService.of(present).map(change)
                 .orElseThrow(() -> new ConsulError(409, key + " was removed or replaced meanwhile: try again"))
                 .registration();
+    }
+
+    void removeCheck(Caller caller, RegisteredInstance instance, String id) {
+        if (NodeCheckInstances.isNodeCheck(instance)) {
+            deregister(caller, instance.key());
+        } else {
+            amend(caller, instance.key(), service -> service.withoutCheck(id));
+        }
     }
 
     void deregister(Caller caller, InstanceKey key) {

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An instance of any origin as Consul's clients see it. They look only at checks, so anything else that affects its
@@ -71,7 +72,7 @@ final class ShownInstance {
     }
 
     /** Spring's client reads from metadata what other origins have as fields. */
-    private Map<String, String> meta() {
+    Map<String, String> meta() {
         Map<String, String> meta = new TreeMap<>(declared.metadata());
         Registration registration = instance.registration();
         meta.computeIfAbsent("secure", _ -> registration.endpoint().secure() ? "true" : null);
@@ -90,14 +91,26 @@ final class ShownInstance {
         maintenance(DeclaredService.NODE_MAINTENANCE, "_node_maintenance", "Node").ifPresent(checks::add);
         maintenance(DeclaredService.MAINTENANCE, "_service_maintenance:" + declared.id(), "Service")
                 .ifPresent(checks::add);
-        definedChecks().forEach(check -> checks.add(show(check)));
+        DeclaredCheck.copied(details).forEach(check -> checks.add(show(check)));
+        ownChecks().forEach(checks::add);
         String verdict = Wire.label(verdict());
-        if (verdict() != CheckStatus.PASSING && checks.stream().noneMatch(check -> check.status().equals(verdict))) {
+        if (isService() && verdict() != CheckStatus.PASSING
+                && checks.stream().noneMatch(check -> check.status().equals(verdict))) {
             checks.add(show(new DeclaredCheck("_roster_status:" + declared.id(), "Status in Roster", "", "",
                     new DeclaredCheck.Fixed(verdict(), reason(), false))));
         }
         checks.sort(Comparator.comparing(Wire.Check::serviceId));
         return checks;
+    }
+
+    /** Returns the checks that were registered with it. */
+    Stream<Wire.Check> ownChecks() {
+        return definedChecks().stream().map(this::show);
+    }
+
+    /** Returns false if it only carries a check of its node. */
+    boolean isService() {
+        return !NodeCheckInstances.isNodeCheck(instance);
     }
 
     private Optional<Wire.Check> maintenance(String detail, String id, String subject) {
@@ -151,7 +164,7 @@ final class ShownInstance {
 
     /** No check is shown as worse than the instance, which an operator may have declared to be up. */
     private Wire.Check show(DeclaredCheck check, CheckStatus status, String output) {
-        boolean ofNode = check.isOfNode();
+        boolean ofNode = check.isOfNode() || !isService();
         return new Wire.Check(node, check.id(), check.name(),
                 Wire.label(status.compareTo(verdict()) > 0 ? verdict() : status), check.notes(), output,
                 ofNode ? "" : declared.id(), ofNode ? "" : serviceName(instance), ofNode ? List.of() : declared.tags(),

@@ -134,7 +134,11 @@ final class Wire {
 
         @Override
         public String translate(String component) {
-            return Filter.fieldName(component);
+            return switch (component) {
+                case "dns" -> "DNS";
+                case "ttl" -> "TTL";
+                default -> Filter.fieldName(component);
+            };
         }
     }
 }

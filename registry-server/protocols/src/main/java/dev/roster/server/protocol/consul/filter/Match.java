@@ -1,8 +1,6 @@
 package dev.roster.server.protocol.consul.filter;
 
-import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.consul.filter.Filter.Condition;
 import java.lang.reflect.Method;
@@ -21,14 +19,6 @@ import java.util.Map;
 record Match(List<String> selector, Operator operator, boolean negated, String operand) {
     /** What reading a field costs, in the steps of a {@link Filter.Budget}. */
     private static final int FIELD_STEPS = 8;
-
-    /** Maximum instructions of a compiled regular expression. */
-    private static final int MAX_PROGRAM_SIZE = 1000;
-
-    /** Maximum pattern length times all repeat counts. The library expands repetitions before it can report a size. */
-    private static final int MAX_EXPANSION = 100_000;
-
-    private static final Pattern COUNT = Pattern.compile("(\\d{1,9}),?\\}");
 
     enum Operator {
         EQUALS, IS_EMPTY, CONTAINS, MATCHES
@@ -113,7 +103,7 @@ record Match(List<String> selector, Operator operator, boolean negated, String o
                 return ((String) value).contains(operand);
             };
             case MATCHES -> {
-                Pattern pattern = pattern();
+                Pattern pattern = BoundedRegex.compile(operand, this::refused);
                 yield (value, budget) -> {
                     budget.spend((((String) value).length() + 1L) * pattern.programSize());
                     return pattern.matcher((String) value).find();
@@ -152,23 +142,6 @@ record Match(List<String> selector, Operator operator, boolean negated, String o
             return Long.decode(operand).toString();
         } catch (NumberFormatException e) {
             throw refused("a whole number in place of " + operand);
-        }
-    }
-
-    private Pattern pattern() {
-        double expansion = operand.length();
-        for (Matcher count = COUNT.matcher(operand); count.find();) {
-            expansion *= Math.max(1, Integer.parseInt(count.group(1)));
-        }
-        try {
-            boolean large = operand.length() > MAX_PROGRAM_SIZE || expansion > MAX_EXPANSION;
-            Pattern pattern = large ? null : Pattern.compile(operand);
-            if (pattern == null || pattern.programSize() > MAX_PROGRAM_SIZE) {
-                throw refused("a shorter regular expression, or one with lower counts");
-            }
-            return pattern;
-        } catch (PatternSyntaxException e) {
-            throw refused("a regular expression of RE2 (" + e.getDescription() + ")");
         }
     }
 

@@ -5,15 +5,13 @@ import dev.roster.server.kv.consul.Entries;
 import dev.roster.server.kv.consul.EntrySessions;
 import dev.roster.server.kv.consul.EntryTransactions;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulProperties;
-import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Router;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.port.Routes;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -21,11 +19,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.CONSUL)
 class ConsulKeysConfiguration {
-
-    @Bean
-    BlockingReads consulBlockingReads(Queries queries, @Qualifier("watchExecutor") Executor executor) {
-        return new BlockingReads(queries, executor);
-    }
 
     @Bean
     Routes consulKeyRoutes(Router router, Entries entries, BlockingReads reads, EntryTransactions transactions,

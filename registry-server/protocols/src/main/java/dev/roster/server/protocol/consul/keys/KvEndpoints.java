@@ -12,6 +12,7 @@ import dev.roster.server.kv.consul.Step;
 import dev.roster.server.kv.consul.Step.Verb;
 import dev.roster.server.kv.consul.TransactionResult;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Request;

@@ -3,6 +3,7 @@ package dev.roster.server.protocol.consul.keys;
 import dev.roster.server.kv.consul.EntrySessions;
 import dev.roster.server.kv.consul.Session;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.keys;
 
 import dev.roster.server.kv.consul.Session;
+import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.protocol.port.Response;

@@ -1,9 +1,6 @@
-package dev.roster.server.protocol.consul.keys;
+package dev.roster.server.protocol.consul;
 
 import dev.roster.server.kv.consul.IndexedRead;
-import dev.roster.server.protocol.consul.Queries;
-import dev.roster.server.protocol.consul.Request;
-import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.port.Response;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Serves reads of keys and sessions as blocking queries. */
+/** Serves reads of keys, sessions, events and prepared queries as blocking queries. */
 public final class BlockingReads {
 
     private final Queries queries;
@@ -31,7 +28,7 @@ public final class BlockingReads {
     }
 
     /** A waiting query does not retain its result, which may be large. */
-    <T> CompletableFuture<Response> answer(Request request, Supplier<IndexedRead<T>> read,
+    public <T> CompletableFuture<Response> answer(Request request, Supplier<IndexedRead<T>> read,
             Function<List<T>, Response> reply) {
         AtomicReference<@Nullable IndexedRead<T>> last = new AtomicReference<>();
         return queries.answerFresh(request, () -> {
@@ -41,7 +38,8 @@ public final class BlockingReads {
         }, _ -> Objects.requireNonNull(last.getAndSet(null)).change(waker));
     }
 
-    static <T> Response listOf(List<T> items, BiConsumer<JsonGenerator, T> writer) {
+    /** Returns a JSON array. */
+    public static <T> Response listOf(List<T> items, BiConsumer<JsonGenerator, T> writer) {
         return Responses.written(json -> {
             json.writeStartArray();
             items.forEach(item -> writer.accept(json, item));
