@@ -351,6 +351,19 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>gateway</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>zookeeper</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

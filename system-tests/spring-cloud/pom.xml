@@ -16,6 +16,7 @@
         <module>config-server</module>
         <module>clients</module>
         <module>alibaba</module>
+        <module>gateway</module>
         <module>zookeeper</module>
     </modules>
 

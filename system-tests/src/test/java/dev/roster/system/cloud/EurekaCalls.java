@@ -48,6 +48,10 @@ record EurekaCalls(String base, String user, String password) {
                 .formatted(id, app.toUpperCase(Locale.ROOT), app, more);
     }
 
+    String urlWithPassword() {
+        return base.replace("//", "//" + user + ":" + password + "@");
+    }
+
     /** Sends a request that must succeed. */
     void change(String method, String path, String body) {
         HttpResponse<byte[]> answer = send(method, path, body, Map.of());

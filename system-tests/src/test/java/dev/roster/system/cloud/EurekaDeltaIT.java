@@ -51,9 +51,7 @@ class EurekaDeltaIT {
     void theClientNeedsNoFullFetchUntilItIsToldTo(@TempDir Path directory) throws IOException {
         // A client whose copy is empty asks for no delta.
         eureka.change("POST", "apps/DELTA-ANCHOR", EurekaCalls.instance("delta-anchor", "a", ""));
-        String url = eureka.base().replace("//", "//" + eureka.user() + ":" + eureka.password() + "@");
-        try (SpringProcess client = SpringProcess.start(Path.of("spring-cloud/EurekaPoller.java"), "EurekaPoller",
-                SpringProcess.jars("spring-cloud/clients/clients-4.2"), directory, List.of("urls=" + url))) {
+        try (SpringProcess client = startPoller(directory, eureka)) {
             client.awaitReady();
             int polls = 0;
             for (int change = 1; change <= CHANGES; change++) {
@@ -73,7 +71,13 @@ class EurekaDeltaIT {
         }
     }
 
-    private static List<String> poll(SpringProcess client) throws IOException {
+    static SpringProcess startPoller(Path directory, EurekaCalls eureka) throws IOException {
+        return SpringProcess.start(Path.of("spring-cloud/EurekaPoller.java"), "EurekaPoller",
+                SpringProcess.jars("spring-cloud/clients/clients-4.2"), directory,
+                List.of("urls=" + eureka.urlWithPassword()));
+    }
+
+    static List<String> poll(SpringProcess client) throws IOException {
         try (InputStream in = client.address().resolve("/").toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8).lines().toList();
         }

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.ServerTest;
 import dev.roster.server.protocol.Protocol;
+import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What is Roster's own about the port. System tests compare the rest with the real server. */
 class EurekaTest extends ServerTest {
@@ -126,6 +132,38 @@ class EurekaTest extends ServerTest {
 
         assertThat(answer.body()).contains(words);
         assertThat(answer.statusCode()).isEqualTo(status);
+    }
+
+    @Test
+    void listsAGroupWithAnUnderscoreByAHostNameUnlessThatIsTaken() {
+        api("PUT", SERVICES + "EU_GROUP--orders/instances/a", "{'host': '127.0.0.1', 'port': 1}");
+
+        for (String path : List.of("apps", "apps/EU-GROUP--ORDERS", "apps/EU_GROUP--ORDERS/a", "vips/eu-group--orders",
+                "vips/EU_GROUP--orders")) {
+            assertThat(call("GET", path, "").body()).as(path).contains("<app>EU-GROUP--ORDERS<",
+                    "<vipAddress>EU-GROUP--orders,EU_GROUP--orders<");
+        }
+
+        api("PUT", SERVICES + "eu-group--orders/instances/b", "{'host': '127.0.0.1', 'port': 2}");
+        assertThat(call("GET", "apps/EU-GROUP--ORDERS", "").body()).contains("<instanceId>b<")
+                .doesNotContain("<instanceId>a<");
+        assertThat(call("GET", "apps/EU_GROUP--ORDERS", "").body()).contains("<vipAddress>EU_GROUP--orders<");
+    }
+
+    @Test
+    void removesTheFormerAddressOfAnInstanceForTheJavaScriptClient() throws IOException {
+        register("eureka-js", "a", ", 'hostName': 'js-before'");
+        register("eureka-js", "a", ", 'hostName': 'js-after'");
+
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            var response = client.sendAsync(as(request("apps/delta"), "token", adminToken()).header("User-Agent", "")
+                    .header("Accept", "application/json").header("Accept-Encoding", "gzip, deflate").build(),
+                    BodyHandlers.ofInputStream()).join();
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(JsonMapper.shared().readTree(new GZIPInputStream(response.body())).findParents("hostName"))
+                    .map(one -> one.path("actionType").asString() + " " + one.path("hostName").asString())
+                    .containsSubsequence("DELETED js-before", "ADDED js-after").doesNotContain("ADDED js-before");
+        }
     }
 
     @Test

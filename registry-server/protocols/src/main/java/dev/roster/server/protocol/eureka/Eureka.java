@@ -59,7 +59,8 @@ public final class Eureka implements HttpHandler {
 
     private void addReads() {
         read("apps", "apps.list", _ -> new RegistryQuery.Everything());
-        read("apps/delta", "apps.delta", _ -> new RegistryQuery.Delta());
+        read("apps/delta", "apps.delta",
+                request -> new RegistryQuery.Delta(AddressDelta.isNeededBy(request.exchange())));
         read("apps/*", "apps.get", request -> new RegistryQuery.App(request.name()));
         read("apps/*/*", "instance.get",
                 request -> new RegistryQuery.Instance(request.name(), request.instance().id()));

@@ -21,6 +21,10 @@ final class InstanceWriter {
     }
 
     void write() {
+        writeAs(action());
+    }
+
+    void writeAs(String action) {
         document.text("instanceId", listed.id());
         document.text("hostName", shown.declared().host());
         document.text("app", listed.app());
@@ -38,7 +42,7 @@ final class InstanceWriter {
         text(Detail.COORDINATING);
         document.text("lastUpdatedTimestamp", Long.toString(updatedAt().toEpochMilli()));
         text(Detail.DIRTY_AT);
-        document.text("actionType", action());
+        document.text("actionType", action);
         ifSaid(Detail.SCALING_GROUP);
     }
 

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
@@ -16,8 +17,9 @@ import java.util.Map;
  * An instance of any origin as Eureka's clients see it.
  *
  * @param isGone whether a delta reports its removal
+ * @param isRenamed whether it is listed by its {@linkplain HostNames host name}
  */
-record ListedInstance(RegisteredInstance instance, Status status, boolean isGone) {
+record ListedInstance(RegisteredInstance instance, Status status, boolean isGone, boolean isRenamed) {
 
     /**
      * Lists an instance. Clients call exactly the instances that are {@code UP}, so that status is given to exactly
@@ -26,11 +28,24 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
     static ListedInstance of(RegisteredInstance instance, boolean isCallable) {
         Status status = statusOf(instance);
         Status unused = status == Status.UP ? Status.OUT_OF_SERVICE : status;
-        return new ListedInstance(instance, isCallable ? Status.UP : unused, false);
+        return new ListedInstance(instance, isCallable ? Status.UP : unused, false, false);
     }
 
     static ListedInstance gone(RegisteredInstance instance) {
-        return new ListedInstance(instance, statusOf(instance), true);
+        return new ListedInstance(instance, statusOf(instance), true, false);
+    }
+
+    /** Returns it under its host name. What a client of Eureka has registered keeps its name. */
+    ListedInstance renamed() {
+        boolean keeps = HostNames.of(service()).equals(service()) || instance.origin(EurekaInstance.PROTOCOL) != null
+                || !service().equals(instance.key().service().name().value());
+        return keeps ? this : new ListedInstance(instance, status, isGone, true);
+    }
+
+    /** Returns whether a name is that of its application or of its service. */
+    boolean belongsTo(String name) {
+        return app().equalsIgnoreCase(name)
+                || instance.key().service().name().value().equalsIgnoreCase(ForeignNames.service(name).value());
     }
 
     private static Status statusOf(RegisteredInstance instance) {
@@ -40,7 +55,7 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
     }
 
     String app() {
-        return service().toUpperCase(Locale.ROOT);
+        return (isRenamed ? HostNames.of(service()) : service()).toUpperCase(Locale.ROOT);
     }
 
     /** Ids of other protocols need not be unique in a service, so their instances use Roster's id. */
@@ -116,6 +131,9 @@ record ListedInstance(RegisteredInstance instance, Status status, boolean isGone
 
     /** Clients would split a name with commas into several VIPs, to which the instance has no right. */
     private String vip() {
+        if (isRenamed) {
+            return HostNames.of(service()) + "," + service();
+        }
         return service().contains(",") ? instance.key().service().name().value() : service();
     }
 

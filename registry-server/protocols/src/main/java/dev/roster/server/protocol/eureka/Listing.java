@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The body of a read. It has only Eureka's fields: Spring's client fails on an unknown one. */
-sealed interface Listing {
+interface Listing {
 
     void write(Document document);
 

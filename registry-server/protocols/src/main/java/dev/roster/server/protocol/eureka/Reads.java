@@ -39,7 +39,7 @@ final class Reads {
                 pollers.fetchedAll(caller);
                 return reply;
             });
-            case RegistryQuery.App _,RegistryQuery.Instance _,RegistryQuery.Vip _ ->
+            case RegistryQuery.App _,RegistryQuery.Instance _,RegistryQuery.Vip _,RegistryQuery.Repair _ ->
                 answers.to(caller, question, format);
         };
     }
@@ -53,12 +53,14 @@ final class Reads {
         if (!ready.getAsBoolean()) {
             throw Reply.refusal(ProblemKind.NO_LEADER, "This member may have missed changes; ask another one");
         }
-        return answers.to(caller, delta, format).thenApply(reply -> {
-            if (pollers.allowsDelta(caller) && reply instanceof Content) {
-                return reply;
-            }
-            refusedDeltas.increment();
-            return Reply.FETCH_ALL;
-        });
+        return answers.to(caller, delta, format)
+                .thenCompose(reply -> switch (pollers.poll(caller, delta, reply instanceof Content)) {
+                    case DELTA -> CompletableFuture.completedFuture(reply);
+                    case REPAIR -> answers.to(caller, new RegistryQuery.Repair(delta.byAddress()), format);
+                    case FETCH_ALL -> {
+                        refusedDeltas.increment();
+                        yield CompletableFuture.completedFuture(Reply.FETCH_ALL);
+                    }
+                });
     }
 }

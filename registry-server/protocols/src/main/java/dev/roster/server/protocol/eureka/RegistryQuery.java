@@ -26,17 +26,29 @@ sealed interface RegistryQuery {
         };
     }
 
+    /** Returns whether the response has every instance. */
+    default boolean listsAll() {
+        return this instanceof Everything || this instanceof Repair;
+    }
+
     /** The whole registry. */
     record Everything() implements RegistryQuery {}
 
-    /** The recent changes. */
-    record Delta() implements RegistryQuery {}
+    /**
+     * The recent changes.
+     *
+     * @param byAddress whether the client needs an {@link AddressDelta}
+     */
+    record Delta(boolean byAddress) implements RegistryQuery {}
+
+    /** A delta with all instances and all known removals, for a client that cannot be made to fetch everything. */
+    record Repair(boolean byAddress) implements RegistryQuery {}
 
     /** An application. */
     record App(String name) implements RegistryQuery {
         @Override
         public long changedAt(RegistrySnapshot snapshot) {
-            return snapshot.changedAt(name);
+            return HostNames.mayBeShared(name) ? snapshot.changedAt() : snapshot.changedAt(name);
         }
     }
 

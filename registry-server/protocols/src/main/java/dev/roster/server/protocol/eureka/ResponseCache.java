@@ -42,7 +42,7 @@ final class ResponseCache {
     private final RegistryIndex index;
     private final Eureka.Lanes lanes;
     private final LongSupplier nanos;
-    private final Listings listings = new Listings();
+    private final Listings listings;
 
     /** Orders requests relative to the starts of builds. */
     private final AtomicLong turns = new AtomicLong();
@@ -59,6 +59,7 @@ final class ResponseCache {
         this.index = index;
         this.lanes = lanes;
         this.nanos = nanos;
+        this.listings = new Listings(index);
     }
 
     CompletableFuture<Reply> to(Caller caller, RegistryQuery question, Document.Format format) {
@@ -77,14 +78,14 @@ final class ResponseCache {
             return !(question instanceof RegistryQuery.Delta) || age < DELTA_KEPT_NANOS;
         }
         int reuseSeconds = Math.min(kept.instances / INSTANCES_PER_SECOND_OF_REUSE, MAX_SECONDS_OF_REUSE);
-        return question instanceof RegistryQuery.Everything && age < TimeUnit.SECONDS.toNanos(reuseSeconds);
+        return question.listsAll() && age < TimeUnit.SECONDS.toNanos(reuseSeconds);
     }
 
     private CompletableFuture<Reply> queue(Caller caller, Key key) {
         long asked = turns.incrementAndGet();
         try {
             return CompletableFuture.supplyAsync(() -> make(caller, key, asked),
-                    key.question instanceof RegistryQuery.Everything ? lanes.fullFetches() : lanes.others());
+                    key.question.listsAll() ? lanes.fullFetches() : lanes.others());
         } catch (RejectedExecutionException e) {
             throw Reply.refusal(ProblemKind.OVERLOADED, "Too many reads are waiting; try again or ask another member");
         }

@@ -10,6 +10,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.protocol.eureka.Document.Format;
 import dev.roster.server.protocol.eureka.Listing.Application;
 import dev.roster.server.protocol.eureka.Listing.Applications;
+import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 class ReadsTest {
     private static final NamespaceName NAMESPACE = new NamespaceName("default");
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
-    private static final RegistryQuery DELTA = new RegistryQuery.Delta();
+    private static final RegistryQuery DELTA = new RegistryQuery.Delta(false);
     private static final RegistryQuery EVERYTHING = new RegistryQuery.Everything();
     private static final Duration POLL = Duration.ofSeconds(30);
 
@@ -132,11 +133,44 @@ class ReadsTest {
 
         for (int poll = 0; poll < 6; poll++) {
             assertThat(restarted.answer(EDITOR, DELTA, Format.JSON).join()).isSameAs(Reply.FETCH_ALL);
+            restarted.answer(EDITOR, EVERYTHING, Format.JSON).join();
             local.clock.advance(POLL);
         }
 
         assertThat(restarted.answer(EDITOR, DELTA, Format.JSON).join()).isInstanceOf(Content.class);
         assertThat(meters.get("roster.eureka.deltas.refused").counter().count()).isEqualTo(6);
+    }
+
+    @Test
+    void aMemberThatHasRestartedRepairsClientsThatDoNotFetchEverything() {
+        register("orders", "kept", "");
+        register("orders", "old", "");
+        local.store.compact(new Compact(local.store.view().revision())).join();
+        registrar.cancel(EDITOR, new Registrar.Name("ORDERS", "old"));
+        register("orders", "new", "");
+        Reads restarted = reads(startIndex(), Runnable::run);
+
+        assertThat(restarted.answer(EDITOR, new RegistryQuery.Delta(true), Format.JSON).join())
+                .isInstanceOf(Content.class);
+        assertThat(restarted.answer(EDITOR, DELTA, Format.JSON).join()).isSameAs(Reply.FETCH_ALL);
+        assertThat(restarted.answer(EDITOR, DELTA, Format.JSON).join()).isInstanceOf(Content.class);
+        RegistryQuery repair = new RegistryQuery.Repair(false);
+        assertThat(told(repair)).containsExactly("ORDERS kept UP", "ORDERS new UP", "ORDERS old gone");
+        assertThat(listing(Callers.reading(AccessScope.Kind.SERVICES, "payroll"), repair).applications()).isEmpty();
+    }
+
+    @Test
+    void aDeltaMovesAServiceWhoseHostNameAnotherOneTakes() {
+        var declared = Samples.instance("a_b--c", "a", "").declared();
+        catalog.merge(EDITOR, declared.key(NAMESPACE), null,
+                _ -> new Registration(declared.endpoint(false, Map.of()), Duration.ofHours(1), Status.UP.inRoster(),
+                        declared.traits(null, null, null, 1), List.of(), null));
+        assertThat(told(EVERYTHING)).containsExactly("A-B--C a UP");
+        local.clock.advance(Duration.ofMinutes(4));
+
+        register("a-b--c", "b", "");
+
+        assertThat(told(DELTA)).containsExactly("A-B--C b UP", "A-B--C a gone", "A_B--C a UP");
     }
 
     @Test
@@ -236,7 +270,7 @@ class ReadsTest {
     }
 
     private Applications listing(Caller caller, RegistryQuery question) {
-        return (Applications) new Listings().find(question, index.current(caller).join()).orElseThrow();
+        return (Applications) new Listings(index).find(question, index.current(caller).join()).orElseThrow();
     }
 
     private List<String> told(RegistryQuery question) {

@@ -1,6 +1,7 @@
 package dev.roster.server.registry.index;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.index.Waiters.Waiter;
 import dev.roster.server.security.Caller;
@@ -111,6 +112,17 @@ public final class RegistryIndex {
     /** Waits as {@link #changeOf} does, for a later {@link RegistrySnapshot#catalogChangedAt}. */
     public CompletableFuture<Void> catalogChange(RegistrySnapshot seen) {
         return change(Waiters.CATALOG, seen);
+    }
+
+    /**
+     * Returns the states of instances that were replaced or removed after a revision, newest first. The oldest may be
+     * missing. Scans the store's history, so it must not run on an event loop.
+     *
+     * @param shown decides which services the caller may read
+     */
+    public List<RegisteredInstance> superseded(RegistrySnapshot shown, long after) {
+        return InstanceHistory.superseded(store, range, after).stream()
+                .filter(instance -> shown.shows(instance.key().service())).toList();
     }
 
     void markUsed() {

@@ -105,7 +105,7 @@ public final class RegistrySnapshot {
                 .map(changes -> changes.stream().filter(change -> shows(change.instance().key().service())).toList());
     }
 
-    private boolean shows(ServiceKey service) {
+    boolean shows(ServiceKey service) {
         return showsAll || caller.may(Role.READER, service.place());
     }
 
