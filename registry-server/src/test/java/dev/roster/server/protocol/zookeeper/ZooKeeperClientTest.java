@@ -19,6 +19,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -66,6 +67,25 @@ class ZooKeeperClientTest extends ClientFixture {
         assertRefused(Code.NOTEMPTY, () -> zk.delete("/full", -1));
         assertRefused(Code.INVALIDACL, () -> zk.setACL("/e", Ids.CREATOR_ALL_ACL, -1));
         assertRefused(Code.BADARGUMENTS, () -> create("/" + "x".repeat(4000)));
+    }
+
+    /** Each event carries an ACL, so these take more than one value of the store. */
+    @Test
+    void takesAMultiOfAnyLengthThatFitsARequest() throws Exception {
+        List<ACL> acl = new ArrayList<>(Ids.OPEN_ACL_UNSAFE);
+        List.of("a", "b").forEach(user -> acl.add(new ACL(Perms.READ, new Id("digest", user.repeat(240) + ":x"))));
+        zk.setACL("/", acl, -1);
+        zk.addWatch("/", AddWatchMode.PERSISTENT_RECURSIVE);
+        List<String> paths = IntStream.range(0, 4500).mapToObj(i -> "/" + i).toList();
+
+        zk.multi(paths.stream().map(path -> creation(path)).toList());
+
+        assertThat(allTold()).isEqualTo(paths.stream().map(path -> "NodeCreated " + path).toList());
+        assertThat(zk.multi(paths.stream().map(Op::getData).toList())).hasSameSizeAs(paths);
+        zk.multi(paths.stream().map(path -> Op.delete(path, 0)).toList());
+        assertThat(allTold()).hasSameSizeAs(paths);
+        create("/last");
+        assertThat(allTold()).containsExactly("NodeCreated /last");
     }
 
     @Test

@@ -25,6 +25,21 @@ class ZooKeeperWireTest extends ClientFixture {
     }
 
     @Test
+    void reportsVersionAndTrafficInZooKeepersLayout() throws IOException {
+        assertThat(word("envi")).startsWith("Environment:\nzookeeper.version=3.9.0-").doesNotContain("java.");
+        assertThat(word("srvr")).matches("""
+                Zookeeper version: 3.9.0-roster, built on \\d\\d/\\d\\d/\\d{4} \\d\\d:\\d\\d UTC
+                Latency min/avg/max: \\d+/\\d+/\\d+
+                Received: [1-9]\\d*
+                Sent: [1-9]\\d*
+                Outstanding: \\d+
+                Mode: standalone
+                """);
+        assertThat(word("stat")).contains(" UTC\nClients:\n\nLatency ");
+        assertThat(word("mntr")).contains("zk_avg_latency\t", "zk_packets_sent\t", "zk_outstanding_requests\t");
+    }
+
+    @Test
     void callsASessionExpiredToAWrongPasswordAndLeavesItAlone() throws Exception {
         try (Socket socket = connect()) {
             assertThat(greet(socket, zk.getSessionId(), new byte[16])).isZero();

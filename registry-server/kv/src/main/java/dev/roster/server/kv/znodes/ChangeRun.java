@@ -16,14 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Applies the changes of one write to a draft. Of several errors, it reports the one that ZooKeeper would. */
 record ChangeRun(Draft draft, Tree tree, long session, Access access, Znodes.Vouching vouching, long now) {
 
-    /** Four times the batch size with which ZooKeeper's CLI deletes a subtree. */
-    static final int MAX_CHANGES = 4000;
-
     /** As in ZooKeeper, which has 40 bits for it. */
     private static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
     List<Step> run(List<Change> changes) {
-        require(changes.size() <= MAX_CHANGES, Reason.BAD_ARGUMENTS);
         List<Step> steps = new ArrayList<>(changes.size());
         try {
             changes.forEach(change -> steps.add(switch (change) {

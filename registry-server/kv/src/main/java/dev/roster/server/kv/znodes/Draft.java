@@ -3,6 +3,7 @@ package dev.roster.server.kv.znodes;
 import dev.roster.server.kv.KeyException.QuotaExceededException;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -29,8 +30,14 @@ final class Draft {
     private static final int FULL_KEYS = 800;
     private static final int FULL_BYTES = 256 * 1024;
 
-    /** Maximum bytes of paths, ACLs and data that one write adds; the journal must fit into one value. */
-    private static final int MAX_WRITE_BYTES = Value.MAX_BYTES - 2 * FULL_BYTES;
+    /** Maximum bytes of paths, ACLs and data that one write adds. Each event repeats an ACL that the request lacks. */
+    private static final int MAX_WRITE_BYTES = 16 << 20;
+
+    /** What the store commits at once, less the rest of the batch and the journal. */
+    private static final int MAX_WRITE_KEYS = CommitParts.MAX_OPERATIONS - 2 * FULL_KEYS;
+
+    /** Weight of the events in one value of the journal. */
+    private static final int PAGE_BYTES = Value.MAX_BYTES / 2;
 
     private final Layout layout;
     private final ReadView view;
@@ -136,7 +143,8 @@ final class Draft {
 
     private void weigh(int bytes) {
         open.weight += bytes;
-        ZnodeException.require(open.weight <= MAX_WRITE_BYTES, Reason.BAD_ARGUMENTS);
+        ZnodeException.require(open.weight <= MAX_WRITE_BYTES && open.nodes.size() + open.keys.size() <= MAX_WRITE_KEYS,
+                Reason.BAD_ARGUMENTS);
     }
 
     private void grow(int nodes, long bytes) {
@@ -182,9 +190,26 @@ final class Draft {
         kept.nodes.forEach((path, node) -> operations.add(operation(layout.node(path), node.map(Znode::encode))));
         kept.keys.forEach((key, value) -> operations.add(operation(key, value)));
         if (!kept.events.isEmpty()) {
-            operations.add(operation(layout.journal, Optional.of(ZnodeEvent.encode(kept.events))));
+            addJournal(operations);
         }
         return operations;
+    }
+
+    private void addJournal(List<Operation> operations) {
+        int page = 0;
+        int to = 0;
+        while (to < kept.events.size()) {
+            int from = to;
+            for (int bytes = 0; to < kept.events.size() && bytes < PAGE_BYTES; to++) {
+                bytes += kept.events.get(to).weight();
+            }
+            operations.add(
+                    operation(layout.journalPage(page++),
+                            Optional.of(ZnodeEvent.encode(kept.events.subList(from, to)))));
+        }
+        while (view.find(layout.journalPage(page)).isPresent()) {
+            operations.add(operation(layout.journalPage(page++), Optional.empty()));
+        }
     }
 
     private static Operation operation(Key key, Optional<Value> value) {

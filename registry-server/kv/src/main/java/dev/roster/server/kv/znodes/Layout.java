@@ -21,6 +21,7 @@ import java.util.Optional;
  * !ephemeral/ID PATH      for each ephemeral znode; on no lease, since the parent has to change when it goes
  * !idle/PATH              for each container and each znode with a time to live
  * !journal                the events of the transaction that wrote it; read from the history
+ * !journal/PAGE           further events of a very large transaction; deleted by the next one
  * !lease/ID               the hash of a session's password, on its lease; written again by each connection
  * !line/WRITER            see FairWriteLock
  * !parts/                 see LargeTxn
@@ -56,6 +57,10 @@ final class Layout {
 
     static boolean isReserved(String path) {
         return !path.equals(Paths.ROOT) && BUILT_IN.containsKey(path);
+    }
+
+    Key journalPage(int page) {
+        return page == 0 ? journal : tree.own("journal/" + HexFormat.of().toHexDigits((byte) page));
     }
 
     Key data(String path) {

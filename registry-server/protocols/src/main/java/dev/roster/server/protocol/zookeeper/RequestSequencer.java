@@ -49,6 +49,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
     private static final Logger log = LoggerFactory.getLogger(RequestSequencer.class);
 
     private final ZooKeeperEdge edge;
+    private final Traffic traffic;
     private final FramedConnection connection;
     private final Peer peer;
     private final Client client;
@@ -79,8 +80,9 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
         }
     }
 
-    RequestSequencer(ZooKeeperEdge edge, FramedConnection connection) {
+    RequestSequencer(ZooKeeperEdge edge, Traffic traffic, FramedConnection connection) {
         this.edge = edge;
+        this.traffic = traffic;
         this.connection = connection;
         this.peer = connection.peer();
         this.client = new Client(edge, peer, this);
@@ -92,7 +94,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
 
     @Override
     public Optional<CompletableFuture<String>> word(String word) {
-        return new FourLetterWords(edge, peer).answer(word);
+        return new FourLetterWords(edge, traffic, peer).answer(word);
     }
 
     /** A client that lags on events keeps receiving data, so it would never notice that its pings go unread. */
@@ -119,6 +121,9 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
     }
 
     private void countUntilAnswered(Call call, long bytes) {
+        long start = edge.nanos().getAsLong();
+        traffic.received();
+        var _ = call.answered.thenRun(() -> traffic.ended(edge.nanos().getAsLong() - start));
         if (bytes > 0) {
             peer.hold(bytes);
             var _ = call.answered.thenRun(() -> peer.release(bytes));
@@ -229,6 +234,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
                 ? new Output()
                 : Output.header(call.xid, toldZxid, reply.code());
         reply.body().accept(out);
+        traffic.sent();
         connection.send(out.toBytes());
         begun.remove().answered.complete(null);
         if (reply.isLast()) {
@@ -244,6 +250,7 @@ final class RequestSequencer implements Frames.Handler, Watcher.Listener {
                 client.watchChanged(client.access(caller), event.path());
             }
             if (caller != null && edge.znodes().maySee(client.access(caller), event)) {
+                traffic.sent();
                 connection.send(Output.event(event).toBytes());
             }
         }

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  */
 record Requests(Znodes znodes, Client client, Executor thread) {
 
-    /** Maximum steps of a read multi, and the response size beyond which steps are rejected. Clients accept 1 MiB. */
-    private static final int MAX_READS = 1000;
+    /** The response size beyond which a read multi is rejected. Clients accept 1 MiB. */
     private static final int MAX_READ_BYTES = 4 << 20;
 
     /** The lists of {@code setWatches2}, of which {@code setWatches} has the first three. */
@@ -140,7 +139,7 @@ record Requests(Znodes znodes, Client client, Executor thread) {
 
     /** Other connections of the thread have their turn between the steps. */
     private Request multi(List<Read> reads) {
-        if (reads.size() > MAX_READS || reads.stream().anyMatch(Read::watches)) {
+        if (reads.stream().anyMatch(Read::watches)) {
             throw new ZnodeException(Reason.BAD_ARGUMENTS);
         }
         return new Request(OpCode.MULTI_READ, access -> {

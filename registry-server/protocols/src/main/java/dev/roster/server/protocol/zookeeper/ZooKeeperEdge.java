@@ -30,9 +30,10 @@ public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, DiscoveryRoots roo
 
     /** Returns what its port serves. */
     public Routes routes() {
+        Traffic traffic = new Traffic();
         return new Routes(Protocol.ZOOKEEPER,
                 new Frames(Integer.BYTES, MAX_MESSAGE_BYTES, maxTimeout,
-                        connection -> new RequestSequencer(this, connection), null, WINDOW, true));
+                        connection -> new RequestSequencer(this, traffic, connection), null, WINDOW, true));
     }
 
     Duration negotiate(int wantedMillis) {
