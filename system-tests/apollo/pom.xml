@@ -9,7 +9,7 @@
     <artifactId>apollo</artifactId>
     <version>${revision}</version>
     <packaging>pom</packaging>
-    <description>Class path of apollo-client, which a test starts as a process</description>
+    <description>Class path of apollo-client and apollo-openapi, which tests start as processes</description>
 
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -21,6 +21,11 @@
         <dependency>
             <groupId>com.ctrip.framework.apollo</groupId>
             <artifactId>apollo-client</artifactId>
+            <version>2.4.0</version>
+        </dependency>
+        <dependency>
+            <groupId>com.ctrip.framework.apollo</groupId>
+            <artifactId>apollo-openapi</artifactId>
             <version>2.4.0</version>
         </dependency>
     </dependencies>

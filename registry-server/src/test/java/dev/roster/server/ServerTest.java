@@ -66,6 +66,7 @@ public abstract class ServerTest {
         registry.add("roster.git.allowed-urls", () -> "http://127.0.0.1:,ssh://git@127.0.0.1:");
         registry.add("roster.git.allowed-addresses", () -> "127.0.0.1");
         registry.add("roster.protocol.enabled", () -> "etcd,eureka,config,consul,dns,nacos,zookeeper,apollo");
+        registry.add("roster.protocol.apollo.environment", () -> "PRO");
         for (Protocol protocol : Protocol.values()) {
             registry.add("roster.protocol." + protocol.label() + ".port", () -> 0);
         }

@@ -1,9 +1,15 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
+import dev.roster.server.config.apollo.ApolloNamespaces;
+import dev.roster.server.config.apollo.ApolloReleases;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.changeset.WorkingCopies;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Labels;
@@ -16,6 +22,7 @@ import dev.roster.server.kv.consul.StoredQueries;
 import dev.roster.server.kv.consul.UserEvents;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.apollo.ApolloProperties;
 import dev.roster.server.protocol.config.ConfigProperties;
 import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.protocol.dns.DnsProperties;
@@ -28,6 +35,7 @@ import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
@@ -53,6 +61,11 @@ class ProtocolFeatureConfiguration {
         return new SharedSettings(server.getAddress(), roster.security().enabled(), protocols.anonymousRole(),
                 roster.check().allowUnverifiedTls(), protocols.consul().datacenter(),
                 protocols.memoryBytes(Runtime.getRuntime().maxMemory()), data::scratch);
+    }
+
+    @Bean
+    ApolloProperties apolloProperties() {
+        return protocols.apollo();
     }
 
     @Bean
@@ -90,6 +103,24 @@ class ProtocolFeatureConfiguration {
     @ConditionalOnProtocol(Protocol.APOLLO)
     ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates) {
         return new ApolloConfigs(store, secrets, keys, gates.of(Protocol.APOLLO).namespace());
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.APOLLO)
+    WorkingCopies apolloWorkingCopies(Store store, ChangeSets sets, ChangeSetPublisher publisher, InstantSource clock) {
+        return new WorkingCopies(store, sets, publisher, clock, "Apollo open API");
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.APOLLO)
+    ApolloNamespaces apolloNamespaces(Store store, WorkingCopies copies) {
+        return new ApolloNamespaces(store, copies, new NamespaceName(protocols.apollo().namespace()));
+    }
+
+    @Bean
+    @ConditionalOnProtocol(Protocol.APOLLO)
+    ApolloReleases apolloReleases(Store store, WorkingCopies copies, ConfigReleases releases) {
+        return new ApolloReleases(store, copies, releases, new NamespaceName(protocols.apollo().namespace()));
     }
 
     @Bean

@@ -41,7 +41,7 @@ class ApolloIT {
         publish(ITEMS + "lunar.texts", 0, "yaml", "greeting: hi");
         publish(ITEMS + "space.common", 0, "properties", "greeting=shared");
         tell(ApiCall.put(ITEMS + "space.common/details").body(Map.of("labels", Map.of("apollo/public", "true"))));
-        String classPath = compile(directory);
+        String classPath = compile(directory, "Follower");
 
         try (JavaProcess client = start(directory, classPath, "right", "application", "texts.yml", "space.common",
                 "late");
@@ -66,10 +66,28 @@ class ApolloIT {
         }
     }
 
-    private static String compile(Path directory) throws IOException {
+    @Test
+    @Tag("long")
+    void aPipelinePublishesToAClientThatSpellsItsNamesInAnotherCase(@TempDir Path directory) throws IOException {
+        publish("/namespaces/apollo-keys/configs/solar", 0, "properties",
+                "first={secret}right " + roster.process().issueToken(Role.READER));
+
+        try (JavaProcess pipeline = JavaProcess.start(Runtime.version().feature(), directory,
+                List.of("-Dapp.id=SOLAR", "-Dapollo.cluster=East", "-Dapollo.access-key.secret=right",
+                        "-Dapollo.meta=http://127.0.0.1:" + roster.ports().apollo(), "-Dapollo.cache-dir=" + directory,
+                        "-Dapollo.connectTimeout=60000", "-Dapollo.readTimeout=60000",
+                        "-Dtoken=" + roster.process().issueToken(Role.EDITOR), "-cp", compile(directory, "Pipeline"),
+                        "Pipeline"))) {
+            awaitOutput(pipeline, "unpublished: null", "released: {greeting=hello, paths[/a b???]=1}",
+                    "client starts: hello", "items: 1", "locked: false", "released: {greeting=salut}",
+                    "client after release: salut", "client after rollback: hello", "texts.yml: hi");
+        }
+    }
+
+    private static String compile(Path directory, String program) throws IOException {
         String classPath = directory + File.pathSeparator + Files.readString(Path.of("apollo/target/class-path"));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classPath, "-d",
-                directory.toString(), "apollo/Follower.java")).isZero();
+                directory.toString(), "apollo/" + program + ".java")).isZero();
         return classPath;
     }
 

@@ -19,6 +19,7 @@ public record SharedRoster(RosterProcess process, ProtocolPorts ports) implement
         RosterProcessBuilder builder = RosterProcess.builder().property("roster.protocol.anonymous-role", "editor")
                 .property("roster.protocol.config.labels", "compared/1=compared")
                 .property("roster.protocol.config.encrypt-key", ENCRYPT_KEY)
+                .property("roster.protocol.apollo.environment", "PRO")
                 .property("roster.git.allowed-urls", "http://127.0.0.1:")
                 .property("roster.git.allowed-addresses", "127.0.0.1");
         ProtocolPorts ports = ProtocolPorts.enable(builder);

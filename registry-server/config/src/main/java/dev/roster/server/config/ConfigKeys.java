@@ -54,6 +54,10 @@ final class ConfigKeys {
         return KeyRange.prefix(DETAILS);
     }
 
+    static KeyRange details(NamespaceName namespace) {
+        return KeyRange.prefix(DETAILS + namespace + '/');
+    }
+
     /** Reads the key of details. */
     static ItemKey readDetails(Key key) {
         return read(key.utf8().substring(DETAILS.length()));

@@ -39,6 +39,15 @@ public final class ItemSignals implements AutoCloseable {
         return subscribe(List.copyOf(items), listener);
     }
 
+    /** Subscribes to all items whose names differ from these only in case. */
+    public Subscription followInAnyCase(Collection<ItemKey> items, Runnable listener) {
+        return subscribe(items.stream().map(ItemSignals::inAnyCase).distinct().toList(), listener);
+    }
+
+    private static String inAnyCase(ItemKey item) {
+        return item.namespace() + "/" + ItemSpellings.lowerCase(item.name());
+    }
+
     /** Subscribes to the set of item names in a namespace. */
     public Subscription followNames(NamespaceName namespace, Runnable listener) {
         return subscribe(List.of(namespace), listener);
@@ -108,6 +117,7 @@ public final class ItemSignals implements AutoCloseable {
             for (KeyEvent event : events) {
                 ItemKey item = ConfigChanges.item(event.key());
                 subjects.add(item);
+                subjects.add(inAnyCase(item));
                 if (ConfigChanges.changesMoreThanContent(event)) {
                     subjects.add(item.namespace());
                 }

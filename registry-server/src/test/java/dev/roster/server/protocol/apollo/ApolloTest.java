@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ApolloTest extends ServerTest {
 
+    private static final String APPS = "envs/pro/apps/";
     private static final String ITEMS = "/api/v1/namespaces/default/configs/";
 
     @Test
@@ -47,10 +49,10 @@ class ApolloTest extends ServerTest {
         long first = poll(Long.MAX_VALUE);
 
         CompletableFuture<Long> second = CompletableFuture.supplyAsync(() -> poll(first), Thread::startVirtualThread);
-        publish("default/configs/ap-poll-east", "properties", "a=2");
+        publish("default/configs/AP-poll-East", "properties", "a=2");
         assertThat(second.join()).isGreaterThan(first);
 
-        assertThat(send(asAdmin(ITEMS + "ap-poll-east").header("If-Match", "\"1\"").DELETE()).statusCode())
+        assertThat(send(asAdmin(ITEMS + "AP-poll-East").header("If-Match", "\"1\"").DELETE()).statusCode())
                 .isLessThan(300);
         assertThat(poll(second.join())).isGreaterThan(second.join());
     }
@@ -93,6 +95,82 @@ class ApolloTest extends ServerTest {
 
         assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.body()).contains(words);
+    }
+
+    @Test
+    void aPipelineEditsPublishesAndRollsBack() {
+        publish("default/configs/ap-pipe", "properties", "a=1\nb=2\npassword={secret}old\n");
+        String namespace = APPS + "AP-pipe/clusters/default/namespaces/application";
+        String reader = read(send(json(asAdmin("/api/v1/tokens"), "POST", """
+                {"description": "Apollo client", "role": "reader", "secrets": true}""")), JsonNode.class)
+                .required("secret").asString();
+        HttpRequest.Builder served = withToken(anonymous("/configfiles/json/ap-pipe/default/application"), reader);
+        String before = "{\"a\":\"1\",\"b\":\"2\",\"password\":\"old\"}";
+
+        open(200, "PUT", namespace + "/items/password", "{'key': 'password', 'value': 'hidden'}");
+        open(200, "POST", namespace + "/items", "{'key': 'c/d', 'value': 3, 'comment': 'why'}");
+        open(400, "POST", namespace + "/items", "{'key': 'a', 'value': 'again'}");
+        open(200, "DELETE", namespace + "/items/b?operator=ci", "");
+        assertThat(open(200, "GET", namespace + "/encodedItems/Yy9k", "")).contains("\"why\"", "\"3\"");
+        assertThat(send(served).body()).isEqualTo(before);
+
+        String release = open(200, "POST", namespace + "/releases", "{'releaseTitle': 'build 7'}");
+        assertThat(release).contains("build 7").doesNotContain("hidden");
+        assertThat(send(served).body()).isEqualTo("{\"a\":\"1\",\"password\":\"hidden\",\"c/d\":\"3\"}");
+        assertThat(send(asAdmin("/api/v1/audit?action=config.publish")).body()).contains(namespace + "/releases");
+
+        String rollback = "envs/PRO/releases/" + JsonMapper.shared().readTree(release).required("id") + "/rollback";
+        open(200, "PUT", rollback, "");
+        assertThat(send(served).body()).isEqualTo(before);
+        assertThat(open(400, "PUT", rollback, "")).contains("active release");
+        assertThat(send(anonymous("/openapi/v1/" + namespace)).statusCode()).isEqualTo(401);
+        assertThat(open(400, "GET", namespace.replace("/pro/", "/DEV/"), ""))
+                .contains("roster.protocol.apollo.environment");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            GET    | a                | ""                               | 404 | no item
+            GET    | a*               | ""                               | 400 | letters
+            GET    | a/items?size=0   | ""                               | 400 | size
+            POST   | a/items          | {                                | 400 | JSON
+            POST   | a/items          | ""                               | 400 | value
+            POST   | a/items          | {'value': ''}                    | 400 | key
+            PUT    | a/items/b        | {'key': 'b', 'value': ''}        | 404 | no key b
+            PUT    | a/items/b        | {'key': 'c', 'value': ''}        | 400 | in the path
+            DELETE | a/encodedItems/* | ""                               | 400 | Base64
+            POST   | a.json/items     | {'key': 'b', 'value': ''}        | 400 | content
+            POST   | a.json/items     | {'key': 'content', 'value': '{'} | 400 | ine 1
+            POST   | a/releases       | []                               | 400 | releaseTitle
+            POST   | a/releases       | {'releaseTitle': 'a'}            | 404 | no item
+            POST   | a/branches       | {}                               | 404 | Roster serves
+            """)
+    void theOpenApiRejectsBadInputAndChangesNothing(String method, String path, String body, int status, String words) {
+        String namespaces = APPS + "ap-odd/clusters/default/namespaces";
+
+        assertThat(open(status, method, namespaces + "/" + path, body)).contains(words);
+        assertThat(open(200, "GET", namespaces, "")).isEqualTo("[]");
+    }
+
+    @Test
+    void parallelPipelinesLoseNoKey() {
+        String namespace = APPS + "ap-parallel/clusters/default/namespaces/application";
+
+        Stream.of("a", "b", "c", "d").map(key -> CompletableFuture.runAsync(() -> {
+            open(200, "POST", namespace + "/items", "{'key': '" + key + "', 'value': '1'}");
+            open(200, "POST", namespace + "/releases", "{'releaseTitle': 'one of four'}");
+        }, Thread::startVirtualThread)).toList().forEach(CompletableFuture::join);
+
+        assertThat(send(ask("/configfiles/ap-parallel/default/application")).body()).contains("a=1", "b=1", "c=1",
+                "d=1");
+    }
+
+    private String open(int status, String method, String path, String body) {
+        HttpResponse<String> response = send(
+                json(anonymous("/openapi/v1/" + path).header("Authorization", adminToken()),
+                        method, body.replace('\'', '"')));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        return response.body();
     }
 
     private long poll(long known) {

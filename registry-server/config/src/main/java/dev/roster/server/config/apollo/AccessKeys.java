@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemSpellings;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
@@ -16,6 +17,7 @@ import dev.roster.server.store.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ public final class AccessKeys {
     private final Store store;
     private final SecretVault vault;
     private final NamespaceName namespace;
+    private final ItemSpellings spellings;
 
     /**
      * One key.
@@ -55,6 +58,7 @@ public final class AccessKeys {
         this.store = store;
         this.vault = vault;
         this.namespace = namespace;
+        this.spellings = new ItemSpellings(namespace);
     }
 
     /**
@@ -69,15 +73,21 @@ public final class AccessKeys {
     }
 
     private Optional<List<AccessKey>> usable(ReadView view, String app) {
-        return item(app).flatMap(new ConfigView(view)::findRelease).map(this::read);
+        return item(view, app).flatMap(new ConfigView(view)::findRelease).map(this::read);
+    }
+
+    /** Returns whether two spellings of an application have the same keys. */
+    boolean areSame(ReadView view, String app, String other) {
+        return item(view, app).equals(item(view, other));
     }
 
     boolean areNeeded(ReadView view, String app) {
-        return item(app).filter(item -> new ConfigView(view).currentSince(item).isPresent()).isPresent();
+        return item(view, app).isPresent();
     }
 
-    private Optional<ItemKey> item(String app) {
-        return Optional.of(app).filter(ItemName::isValid).map(name -> new ItemKey(namespace, new ItemName(name)));
+    private Optional<ItemKey> item(ReadView view, String app) {
+        return Stream.of(app).filter(ItemName::isValid).flatMap(name -> spellings.of(view, new ItemName(name)))
+                .filter(item -> new ConfigView(view).currentSince(item).isPresent()).findFirst();
     }
 
     private List<AccessKey> read(Release release) {

@@ -16,7 +16,8 @@ public record ApolloClient(Caller caller, String app, String cluster, String dat
     /** Returns the names under which a namespace is looked up, in order. */
     List<ApolloName> names(String namespace, boolean isPublic) {
         return Stream
-                .of(cluster.equals(ApolloName.DEFAULT_CLUSTER) ? "" : cluster, dataCenter, ApolloName.DEFAULT_CLUSTER)
+                .of(cluster.equalsIgnoreCase(ApolloName.DEFAULT_CLUSTER) ? "" : cluster, dataCenter,
+                        ApolloName.DEFAULT_CLUSTER)
                 .filter(one -> !one.isEmpty()).distinct().map(one -> new ApolloName(app, one, namespace, isPublic))
                 .toList();
     }

@@ -8,6 +8,7 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.ItemSpellings;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.format.DocumentFormat;
@@ -47,6 +48,7 @@ public final class ApolloConfigs {
     private final ConfigSecrets secrets;
     private final AccessKeys keys;
     private final NamespaceName home;
+    private final ItemSpellings spellings;
 
     /**
      * An Apollo namespace resolved for one client, with its secrets still encrypted.
@@ -75,6 +77,7 @@ public final class ApolloConfigs {
         this.secrets = secrets;
         this.keys = keys;
         this.home = home;
+        this.spellings = new ItemSpellings(home);
     }
 
     /** Returns a namespace. Denies a client that may not read all its items and secrets: it would get wrong values. */
@@ -102,7 +105,8 @@ public final class ApolloConfigs {
             if (config.isFile()) {
                 values.put(CONTENT, release.content());
             } else {
-                properties(release).forEach(property -> values.put(property.path(), property.value()));
+                properties(release.item(), release.entry().format(), release.content())
+                        .forEach(property -> values.put(property.path(), property.value()));
             }
         }
         return values;
@@ -130,12 +134,14 @@ public final class ApolloConfigs {
 
     private Stream<ItemKey> items(ApolloClient client, String namespace) {
         return Stream.concat(client.names(namespace, false).stream(), client.names(namespace, true).stream())
-                .flatMap(ApolloName::items).map(item -> new ItemKey(home, item));
+                .flatMap(ApolloName::items).flatMap(item -> spellings.of(store.view(), item));
     }
 
     private Optional<Match> first(ReadView view, List<ApolloName> names) {
         ConfigView config = new ConfigView(view);
-        return names.stream().flatMap(name -> name.items().map(item -> new Match(name, new ItemKey(home, item))))
+        return names.stream()
+                .flatMap(name -> name.items().flatMap(item -> spellings.of(view, item))
+                        .map(item -> new Match(name, item)))
                 .filter(match -> config.currentSince(match.item).isPresent())
                 .filter(match -> match.name.means(ItemNotes.read(view, match.item),
                         config.findLast(match.item).orElseThrow().format()))
@@ -144,8 +150,10 @@ public final class ApolloConfigs {
 
     private Release release(ReadView view, ApolloClient client, Match match, GrayClient gray) {
         client.caller().require(Role.READER, match.item.place());
-        if (!match.name.isPublic() && !ItemNotes.read(view, match.item).labels().containsKey(ApolloName.APP_LABEL)) {
-            possibleOwners(match.item.name().value()).forEach(app -> requireKey(view, client, app));
+        if (!match.name.isPublic()) {
+            String owner = ItemNotes.read(view, match.item).labels().get(ApolloName.APP_LABEL);
+            (owner == null ? possibleOwners(match.item.name().value()) : Stream.of(owner))
+                    .forEach(app -> requireKey(view, client, app));
         }
         Release release = new GrayView(view, gray).getRelease(match.item);
         if (SecretText.hasToken(release.content())) {
@@ -163,20 +171,20 @@ public final class ApolloConfigs {
 
     /** Only anonymous callers need an access key; for authenticated ones their grants decide. */
     private void requireKey(ReadView view, ApolloClient client, String app) {
-        boolean shown = client.signed() && app.equals(client.app());
+        boolean shown = client.signed() && keys.areSame(view, app, client.app());
         if (client.caller().means() == Caller.Means.NONE && !shown && keys.areNeeded(view, app)) {
-            throw new UnauthenticatedException("An access key of " + app + " is needed: " + (app.equals(client.app())
-                    ? "set apollo.access-key.secret"
-                    : "if the item is not of that application, give it the label " + ApolloName.APP_LABEL));
+            throw new UnauthenticatedException("An access key of " + app + " is needed: "
+                    + (app.equalsIgnoreCase(client.app())
+                            ? "set apollo.access-key.secret"
+                            : "if the item is not of that application, give it the label " + ApolloName.APP_LABEL));
         }
     }
 
     /** Uses only the first YAML document: the others are for profiles, which Apollo clients do not send. */
-    private static Stream<DocumentProperty> properties(Release release) {
-        DocumentFormat format = release.entry().format();
-        DocumentProperties all = DocumentProperties.read(format, release.content());
+    static Stream<DocumentProperty> properties(ItemKey item, DocumentFormat format, String content) {
+        DocumentProperties all = DocumentProperties.read(format, content);
         if (!all.complete()) {
-            throw new InvalidArgumentException("item", release.item(), "at most " + DocumentProperties.MAX_PROPERTIES
+            throw new InvalidArgumentException("item", item, "at most " + DocumentProperties.MAX_PROPERTIES
                     + " properties with " + DocumentProperties.MAX_CHARACTERS + " characters; split it");
         }
         return all.properties().stream().filter(one -> format == DocumentFormat.PROPERTIES || one.document() == 0);

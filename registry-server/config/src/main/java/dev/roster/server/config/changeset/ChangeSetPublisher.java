@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +98,13 @@ public final class ChangeSetPublisher {
             @Nullable String reason) {
         caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         Emergency emergency = Emergency.of(caller, key.namespace(), reason, key.id());
-        return publish(key, caller, items, emergency, (view, set) -> {
+        return publish(caller, key, expectedNumber, items, emergency, UnaryOperator.identity());
+    }
+
+    /** @param finish applied to each change before it is published; must keep the content that was reviewed */
+    ChangeSet publish(Caller caller, ChangeSetKey key, long expectedNumber, Set<ItemName> items,
+            @Nullable Emergency emergency, UnaryOperator<ItemChange> finish) {
+        return publish(key, caller, items, emergency, finish, (view, set) -> {
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
             }
@@ -205,7 +212,8 @@ public final class ChangeSetPublisher {
             return Optional.empty();
         }
         try {
-            return Optional.of(publish(key, author, Set.of(), null, (view, set) -> requireDue(set, schedule)));
+            return Optional.of(publish(key, author, Set.of(), null, UnaryOperator.identity(),
+                    (view, set) -> requireDue(set, schedule)));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
         } catch (VersionMismatchException e) {
@@ -229,7 +237,7 @@ public final class ChangeSetPublisher {
     }
 
     private ChangeSet publish(ChangeSetKey key, Caller author, Set<ItemName> items, @Nullable Emergency emergency,
-            Check check) {
+            UnaryOperator<ItemChange> finish, Check check) {
         List<ChangeSet> result = new ArrayList<>();
         releases.commit(view -> {
             ChangeSet set = ChangeSetUpdate.read(view, key);
@@ -241,7 +249,8 @@ public final class ChangeSetPublisher {
                 requireApproved(rules, set);
             }
             List<DraftEntry> chosen = chosen(set, items);
-            List<ItemChange> changes = chosen.stream().map(entry -> Drafts.change(view, set, entry)).toList();
+            List<ItemChange> changes = chosen.stream().map(entry -> Drafts.change(view, set, entry)).map(finish)
+                    .toList();
             return new ChangePlan(author.name(), changes,
                     List.of(ChangeSetUpdate.unchanged(view, key), NamespaceRules.unchanged(view, key.namespace())),
                     versions -> {

@@ -63,12 +63,8 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             }
             ChangeSetUpdate update = decision.decide(view, set);
             AuditContext.note("change set " + key, describe(set), describe(update.next));
-            List<Compare> compares = new ArrayList<>(update.compares);
-            compares.add(unchanged(view, key));
-            List<Operation> operations = new ArrayList<>(update.further);
-            operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(update.next)));
             // The next attempt sees the cause of a failure: a new number, or changed namespace rules.
-            if (Outcome.await(store.commit(new Txn(compares, operations, List.of()))).succeeded()) {
+            if (Outcome.await(store.commit(update.transaction(view))).succeeded()) {
                 return Optional.of(update.next);
             }
             return Optional.empty();
@@ -86,6 +82,15 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             requireAll(caller, Role.EDITOR, set);
             return decision.decide(view, set);
         });
+    }
+
+    /** Returns the transaction that stores this update if the change set is still as in a view. */
+    Txn transaction(ReadView view) {
+        List<Compare> all = new ArrayList<>(compares);
+        all.add(unchanged(view, next.key()));
+        List<Operation> operations = new ArrayList<>(further);
+        operations.add(new PutKey(ChangeSetKeys.set(next.key()), ChangeSetRecord.write(next)));
+        return new Txn(all, operations, List.of());
     }
 
     /** Requires a role on every item of a change set, without naming items that the caller may not see. */

@@ -113,13 +113,7 @@ public final class ChangeSets {
         caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
         changes.forEach(change -> requireEditable(caller, namespace, change));
         return OptimisticChange.byThePresent(store, MAX_ATTEMPTS, view -> {
-            ChangeSetKey key = new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1);
-            if (view.count(ChangeSetKeys.allOpen(namespace)) >= MAX_OPEN) {
-                throw new TooManyChangeSetsException(key);
-            }
-            Instant now = clock.instant();
-            ChangeSet set = new ChangeSet(key, 1, about, status, caller.name(), now, caller.name(), now, List.of(),
-                    List.of(), null, null, List.of());
+            ChangeSet set = empty(view, caller, namespace, about, status);
             List<ChangeSetUpdate> updates = new ArrayList<>();
             for (ItemChange change : changes) {
                 updates.add(withDraft(view, set, change));
@@ -131,6 +125,17 @@ public final class ChangeSets {
             return Optional.empty();
         }).orElseThrow(() -> new ChangeSetMismatchException(
                 new ChangeSetKey(namespace, ChangeSetUpdate.lastId(store.view(), namespace) + 1), 1));
+    }
+
+    /** Returns the next change set of a namespace, not stored yet. */
+    ChangeSet empty(ReadView view, Caller caller, NamespaceName namespace, About about, Status status) {
+        ChangeSetKey key = new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1);
+        if (view.count(ChangeSetKeys.allOpen(namespace)) >= MAX_OPEN) {
+            throw new TooManyChangeSetsException(key);
+        }
+        Instant now = clock.instant();
+        return new ChangeSet(key, 1, about, status, caller.name(), now, caller.name(), now, List.of(), List.of(), null,
+                null, List.of());
     }
 
     /** Returns a change set. */

@@ -10,9 +10,9 @@ import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -62,9 +62,12 @@ public final class ProposedChangeSet {
     }
 
     private static Stream<ChangeSet> open(ReadView view, NamespaceName namespace, String author) {
+        return open(view, namespace).filter(set -> set.author().equals(author));
+    }
+
+    static Stream<ChangeSet> open(ReadView view, NamespaceName namespace) {
         return view.read(ChangeSetKeys.allOpen(namespace), Integer.MAX_VALUE).keys().stream()
-                .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))))
-                .filter(set -> set.author().equals(author));
+                .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))));
     }
 
     /** Returns the author's rejected change sets, which nothing else abandons, unless a person saved a draft. */

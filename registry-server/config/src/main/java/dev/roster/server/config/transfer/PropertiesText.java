@@ -13,7 +13,7 @@ public final class PropertiesText {
     }
 
     /** Writes comment lines, making sure that none is read as a document separator ({@code #---}). */
-    void addComment(String comment) {
+    public void addComment(String comment) {
         comment.lines().forEach(line -> {
             String said = line.strip();
             boolean marked = said.startsWith("#") || said.startsWith("!");

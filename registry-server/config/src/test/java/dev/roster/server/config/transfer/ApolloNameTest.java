@@ -50,6 +50,9 @@ class ApolloNameTest extends ImportFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            ORDERS        | East    | ''   | application            | {a=east}
+            Orders        | DEFAULT | WEST | Application            | {a=west}
+            ORDERS        | Default | ''   | SHARED                 | {a=public, b=own}
             orders        | north   | ''   | application.properties | {a=default, b=default}
             orders        | east    | west | application            | {a=east}
             orders        | north   | west | application            | {a=west}
@@ -95,6 +98,18 @@ class ApolloNameTest extends ImportFixture {
                 .hasMessageContaining("set apollo.access-key.secret");
         assertThatThrownBy(() -> read(new ApolloClient(ANONYMOUS, "orders-south", "default", "", true), "application"))
                 .hasMessageContaining("access key of orders is needed");
+    }
+
+    @Test
+    void aKeyGuardsItsApplicationInAnyCase() {
+        publish(OTHER, "Orders", DocumentFormat.PROPERTIES, "key={secret}one");
+        publish(SHOP, "orders-South", DocumentFormat.PROPERTIES, "a=south");
+
+        assertThat(new AccessKeys(local.store, vault, OTHER).find("ORDERS", List::getFirst)).isPresent();
+        assertThat(read(new ApolloClient(ANONYMOUS, "ORDERS", "south", "", true), "application"))
+                .isEqualTo("{a=south}");
+        assertThatThrownBy(() -> read(new ApolloClient(ANONYMOUS, "ORDERS", "east", "", false), "application"))
+                .hasMessageContaining("set apollo.access-key.secret");
     }
 
     @Test

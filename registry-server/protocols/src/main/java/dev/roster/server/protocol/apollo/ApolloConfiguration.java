@@ -5,6 +5,8 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
+import dev.roster.server.config.apollo.ApolloNamespaces;
+import dev.roster.server.config.apollo.ApolloReleases;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
@@ -37,13 +39,21 @@ class ApolloConfiguration {
     }
 
     @Bean
+    OpenApiHandler apolloOpenApi(CallPipelines gates, ApolloNamespaces namespaces, ApolloReleases releases,
+            FairCpuExecutor heavy, ApolloProperties properties) {
+        return new OpenApiHandler(gates.of(Protocol.APOLLO), new OpenApiCalls(namespaces, releases), heavy,
+                properties.environment());
+    }
+
+    @Bean
     Routes apolloRoutes(CallPipelines gates, ApolloConfigs configs, AccessKeys keys, ItemSignals signals,
-            ClientUrls apolloClientUrls,
+            ClientUrls apolloClientUrls, OpenApiHandler openApi,
             ClusterView cluster, FairCpuExecutor heavy, InstantSource clock) {
         ThreadFactory readers = Thread.ofVirtual().name("apollo-poll").factory();
         Notifications notifications = new Notifications(configs, signals, task -> readers.newThread(task).start());
-        return new Routes(Protocol.APOLLO, List.of(), Map.of("/", new ApolloHandler(gates.of(Protocol.APOLLO),
-                new Signatures(keys, clock), configs, notifications,
-                () -> apolloClientUrls.of(cluster.state().members()), heavy)));
+        return new Routes(Protocol.APOLLO, List.of(),
+                Map.of("/openapi/v1", openApi, "/", new ApolloHandler(gates.of(Protocol.APOLLO),
+                        new Signatures(keys, clock), configs, notifications,
+                        () -> apolloClientUrls.of(cluster.state().members()), heavy)));
     }
 }

@@ -105,7 +105,8 @@ public final class ApolloHandler implements HttpHandler {
         HttpExchange exchange = request.exchange;
         if (!exchange.method().equals("GET")) {
             throw new ProblemException(ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED,
-                    "Configuration is only read here; publish by Roster's console or API").withHeader("Allow", "GET"));
+                    "Configuration is only read here; publish by /openapi/v1, or by Roster's console or API")
+                    .withHeader("Allow", "GET"));
         }
         Matcher path = NAMESPACE_PATH.matcher(exchange.path());
         if (path.matches()) {

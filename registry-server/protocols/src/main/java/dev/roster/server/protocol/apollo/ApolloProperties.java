@@ -16,11 +16,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespace Namespace of the items.
  * @param keysNamespace Namespace whose items hold the access keys, one item for each application.
  * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
+ * @param environment Apollo environment that this cluster serves, such as PRO. The open API rejects calls for any other.
  */
 @ConfigurationPropertiesSource
 public record ApolloProperties(@DefaultValue("8080") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace, @DefaultValue("apollo-keys") String keysNamespace,
-        @Nullable URI advertisedUrl) implements PortProperties {
+        @Nullable URI advertisedUrl, @Nullable String environment) implements PortProperties {
 
     public ApolloProperties {
         PortProperties.checkUrl(advertisedUrl);

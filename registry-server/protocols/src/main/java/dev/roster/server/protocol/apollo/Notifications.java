@@ -66,7 +66,7 @@ public final class Notifications {
                 _ -> changes(client, known).orElse(Responses.NOT_MODIFIED),
                 readers);
         Future<?> timeout = peer.executor().schedule(() -> woken.complete(true), HOLD_SECONDS, TimeUnit.SECONDS);
-        Subscription subscription = signals.follow(items, () -> woken.complete(true));
+        Subscription subscription = signals.followInAnyCase(items, () -> woken.complete(true));
         peer.hold(items.size() * ITEM_BYTES);
         var _ = answer.whenComplete((_, _) -> {
             subscription.cancel();

@@ -1,4 +1,4 @@
-/** The meta service and the config service of Apollo 2, as its clients call them. It only reads. */
+/** The meta service and the config service of Apollo 2, and the open API of its portal. */
 @NullMarked
 package dev.roster.server.protocol.apollo;
 
