@@ -4,6 +4,8 @@ import dev.roster.server.config.transfer.ImportLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Zips a folder for an import, in path order. Skips hidden folders, such as {@code .git}, and hidden files other than
- * export metadata. Rejects symbolic links, which may point anywhere.
+ * export metadata. Follows symbolic links only to visible files and folders inside it.
  */
 final class FolderArchive {
     private static final Set<String> DESCRIPTIONS = Set.of(".roster.yml", ".metadata.yml", ".meta.yml");
@@ -31,7 +34,8 @@ final class FolderArchive {
         Map<String, Path> files = new TreeMap<>();
         Path link = collect(folder, files);
         if (link != null) {
-            throw new OperatorCommand.Refused(link + " is a symbolic link. Put a copy in its place.");
+            throw new OperatorCommand.Refused(link + " is a symbolic link that is circular or has no visible target in "
+                    + folder + ". Put a copy in its place.");
         }
         if (files.size() > ImportLimits.MAX_ENTRIES) {
             throw new OperatorCommand.Refused(folder + " has more than " + ImportLimits.MAX_ENTRIES
@@ -63,32 +67,58 @@ final class FolderArchive {
         return bytes.toByteArray();
     }
 
-    /** Returns the first symbolic link, null if there is none. */
+    /** Returns the first symbolic link that cannot be followed, null if there is none. */
     private static @Nullable Path collect(Path folder, Map<String, Path> files) throws IOException {
         List<Path> links = new ArrayList<>();
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+        Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) {
+            public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
                 boolean hidden = !visited.equals(folder) && isHidden(visited);
-                return hidden ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                if (hidden) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                return leadsOut(folder, visited) ? reject(visited) : FileVisitResult.CONTINUE;
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                if (e instanceof FileSystemLoopException) {
+                    return isHidden(file) ? FileVisitResult.CONTINUE : reject(file);
+                }
+                throw e;
+            }
+
+            private FileVisitResult reject(Path link) {
+                links.add(link);
+                return FileVisitResult.TERMINATE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (isHidden(file) && !DESCRIPTIONS.contains(folder.relativize(file).toString())) {
                     return FileVisitResult.CONTINUE;
                 }
-                if (attributes.isSymbolicLink()) {
-                    links.add(file);
-                    return FileVisitResult.TERMINATE;
+                if (attributes.isSymbolicLink() || leadsOut(folder, file)) {
+                    return reject(file);
                 }
                 if (attributes.isRegularFile()) {
                     files.put(folder.relativize(file).toString().replace('\\', '/'), file);
                 }
-                return FileVisitResult.CONTINUE;
+                return files.size() > ImportLimits.MAX_ENTRIES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
             }
         });
         return links.isEmpty() ? null : links.getFirst();
+    }
+
+    /** Hidden targets count as outside: {@code .git/config} may have credentials. */
+    private static boolean leadsOut(Path folder, Path path) throws IOException {
+        if (!Files.isSymbolicLink(path)) {
+            return false;
+        }
+        Path root = folder.toRealPath();
+        Path target = path.toRealPath();
+        return !target.startsWith(root)
+                || StreamSupport.stream(root.relativize(target).spliterator(), false).anyMatch(FolderArchive::isHidden);
     }
 
     private static boolean isHidden(Path path) {
