@@ -2901,6 +2901,7 @@ paths:
               example:
                 {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
                  edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 include: [], exclude: [], allOrNothing: false, tagsAndCommits: false,
                  files: 12, pending: false, publishedAt: '2026-11-21T09:00:00Z', fetchedAt: '2026-11-21T09:05:00Z',
                  commit: {id: 9fceb02d0ae598e95dc970b74767f19372d61af8, author: orders-team, subject: Raise the pool}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -2937,6 +2938,7 @@ paths:
               example:
                 {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
                  edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 include: [], exclude: [], allOrNothing: false, tagsAndCommits: false,
                  files: 0, pending: true}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -2989,6 +2991,7 @@ paths:
               example:
                 {url: 'https://git.example.com/shop/config.git', branch: main, folder: '', searchPaths: ['{application}'], pollInterval: PT1M,
                  edits: refuse, username: '', hasPassword: true, hostKeys: [], hasWebhook: false, number: 1, notes: [],
+                 include: [], exclude: [], allOrNothing: false, tagsAndCommits: false,
                  files: 0, pending: false, fetchedAt: '2026-11-21T09:05:00Z',
                  failure: {cause: refused, commit: {id: 9fceb02d0ae598e95dc970b74767f19372d61af8, author: orders-team, subject: Raise the pool},
                    reason: 1 file is broken, faults: [{file: orders.yml, line: 3, column: 7, text: mapping values are not allowed here}]}}
@@ -9508,9 +9511,13 @@ components:
         privateKey: {type: string, description: 'The deploy key for SSH, without a passphrase; the server makes one if there is none'}
         hostKeys: {type: array, items: {type: string}, description: 'Fingerprints or lines of `known_hosts`, for SSH'}
         webhookSecret: {type: string, description: '16 characters or more; without one the webhook takes no call'}
+        include: {type: array, items: {type: string}, description: 'Patterns of the files to read, empty for all'}
+        exclude: {type: array, items: {type: string}, description: 'Patterns of the files to leave out'}
+        allOrNothing: {type: boolean, description: 'Whether any broken file rejects its whole commit. If left out it stays, and is false for a new source'}
+        tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
     GitStatus:
       type: object
-      required: [url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, hostKeys, hasWebhook, number, files, notes, pending]
+      required: [url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, hostKeys, hasWebhook, number, files, notes, pending, include, exclude, allOrNothing, tagsAndCommits]
       properties:
         url: {type: string, description: 'Of the repository'}
         branch: {type: string}
@@ -9527,10 +9534,14 @@ components:
         commit: {$ref: '#/components/schemas/GitCommit'}
         publishedAt: {type: string, format: date-time, description: 'When that was published'}
         files: {type: integer, format: int64, description: 'How many of its files are items'}
-        notes: {type: array, items: {$ref: '#/components/schemas/GitRemark'}, description: 'The first 100 files that were left out, or have another name than they ask for'}
+        notes: {type: array, items: {$ref: '#/components/schemas/GitRemark'}, description: 'The first 100 warnings about files'}
         fetchedAt: {type: string, format: date-time, description: 'When the last fetch ended, absent before the first'}
         pending: {type: boolean, description: 'Whether a fetch was asked for since then'}
         failure: {$ref: '#/components/schemas/GitFailure'}
+        include: {type: array, items: {type: string}, description: 'Patterns of the files to read, empty for all'}
+        exclude: {type: array, items: {type: string}, description: 'Patterns of the files to leave out'}
+        allOrNothing: {type: boolean, description: 'Whether any broken file rejects its whole commit'}
+        tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
     GitCommit:
       type: object
       required: [id, author, subject]

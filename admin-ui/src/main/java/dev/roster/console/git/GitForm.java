@@ -19,14 +19,17 @@ record GitForm(@Nullable String url, @Nullable String branch, @Nullable String f
         @Nullable Integer seconds, GitStatus.@Nullable Edits edits, @Nullable String username,
         @Nullable String password,
         @Nullable String privateKey, @Nullable String hostKeys, @Nullable String webhookSecret,
-        @Nullable List<String> drop, @Nullable Long number) {
+        @Nullable List<String> drop, @Nullable Long number, @Nullable String include, @Nullable String exclude,
+        @Nullable Boolean allOrNothing, @Nullable Boolean tagsAndCommits) {
     static final GitForm NEW = new GitForm("", "main", "", "", 60, GitStatus.Edits.REFUSE, "", null, null, "", null,
-            null, null);
+            null, null, "", "", false, false);
 
     static GitForm of(GitStatus git) {
         return new GitForm(git.url(), git.branch(), git.folder(), String.join(", ", git.searchPaths()),
                 (int) git.pollInterval().toSeconds(),
-                git.edits(), git.username(), null, null, String.join("\n", git.hostKeys()), null, null, git.number());
+                git.edits(), git.username(), null, null, String.join("\n", git.hostKeys()), null, null, git.number(),
+                String.join(", ", git.include()), String.join(", ", git.exclude()), git.allOrNothing(),
+                git.tagsAndCommits());
     }
 
     GitSourceRequest request() {
@@ -34,7 +37,8 @@ record GitForm(@Nullable String url, @Nullable String branch, @Nullable String f
                 lines(searchPaths),
                 seconds == null ? null : Duration.ofSeconds(seconds), edits, Forms.textOrNull(username),
                 secret("password", password),
-                secret("privateKey", privateKey), lines(hostKeys), secret("webhookSecret", webhookSecret));
+                secret("privateKey", privateKey), lines(hostKeys), secret("webhookSecret", webhookSecret),
+                lines(include), lines(exclude), Boolean.TRUE.equals(allOrNothing), tagsAndCommits);
     }
 
     /** Whether a secret was typed, which is gone when the form comes back. */

@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a fetch has published nothing. The items are as they were.
+ * Why a fetch has not published everything. If the status has the same commit, the files of unaffected applications are
+ * published.
  *
  * @param cause which kind of reason it is
  * @param commit what was fetched, null if nothing was

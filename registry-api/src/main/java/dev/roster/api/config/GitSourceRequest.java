@@ -19,12 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param privateKey the deploy key for SSH, without a passphrase; the server makes one if there is none
  * @param hostKeys fingerprints or lines of {@code known_hosts}, for SSH
  * @param webhookSecret 16 characters or more; without one the webhook takes no call
+ * @param include patterns of the files to read, empty for all
+ * @param exclude patterns of the files to leave out
+ * @param allOrNothing whether any broken file rejects its whole commit; if left out it stays, and is false for a new source
+ * @param tagsAndCommits whether Config clients may name any tag or commit as their label
  */
 public record GitSourceRequest(@Nullable String url, @Nullable String branch, @Nullable String folder,
         @Nullable List<String> searchPaths,
         @Nullable Duration pollInterval, GitStatus.@Nullable Edits edits, @Nullable String username,
         @Nullable String password,
-        @Nullable String privateKey, @Nullable List<String> hostKeys, @Nullable String webhookSecret) {
+        @Nullable String privateKey, @Nullable List<String> hostKeys, @Nullable String webhookSecret,
+        @Nullable List<String> include, @Nullable List<String> exclude, @Nullable Boolean allOrNothing,
+        @Nullable Boolean tagsAndCommits) {
+    /** Without the fields that version 0.2.0 added. */
+    public GitSourceRequest(@Nullable String url, @Nullable String branch, @Nullable String folder,
+            @Nullable List<String> searchPaths, @Nullable Duration pollInterval, GitStatus.@Nullable Edits edits,
+            @Nullable String username, @Nullable String password, @Nullable String privateKey,
+            @Nullable List<String> hostKeys, @Nullable String webhookSecret) {
+        this(url, branch, folder, searchPaths, pollInterval, edits, username, password, privateKey, hostKeys,
+                webhookSecret, null, null, null, null);
+    }
 
     /** Tells no secret, and no URL, into which somebody may have written one. */
     @Override

@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param commit the one that the items are of, null before the first
  * @param publishedAt when that was published
  * @param files how many of its files are items
- * @param notes the first 100 files that were left out, or have another name than they ask for
+ * @param notes the first 100 warnings about files
  * @param fetchedAt when the last fetch ended, null before the first
  * @param pending whether a fetch was asked for since then
- * @param failure why the last fetch has published nothing, null if the namespace had what the branch had
+ * @param failure why the last fetch has not published everything, null if the namespace had what the branch had
+ * @param include patterns of the files to read, empty for all
+ * @param exclude patterns of the files to leave out
+ * @param allOrNothing whether any broken file rejects its whole commit
+ * @param tagsAndCommits whether Config clients may name any tag or commit as their label
  */
 public record GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
         Edits edits,
@@ -34,12 +38,27 @@ public record GitStatus(String url, String branch, String folder, List<String> s
         long number,
         @Nullable GitCommit commit, @Nullable Instant publishedAt, long files, List<GitRemark> notes,
         @Nullable Instant fetchedAt,
-        boolean pending, @Nullable GitFailure failure) {
+        boolean pending, @Nullable GitFailure failure, List<String> include, List<String> exclude, Boolean allOrNothing,
+        Boolean tagsAndCommits) {
+    /** Without the fields that version 0.2.0 added. */
+    public GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
+            Edits edits, String username, boolean hasPassword, @Nullable String publicKey, List<String> hostKeys,
+            boolean hasWebhook, long number, @Nullable GitCommit commit, @Nullable Instant publishedAt, long files,
+            List<GitRemark> notes, @Nullable Instant fetchedAt, boolean pending, @Nullable GitFailure failure) {
+        this(url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, publicKey, hostKeys,
+                hasWebhook, number, commit, publishedAt, files, notes, fetchedAt, pending, failure, List.of(),
+                List.of(), true, false);
+    }
 
     public GitStatus {
         searchPaths = List.copyOf(searchPaths);
         hostKeys = List.copyOf(hostKeys);
         notes = List.copyOf(notes);
+        // An older server sends none of these.
+        include = include == null ? List.of() : List.copyOf(include);
+        exclude = exclude == null ? List.of() : List.copyOf(exclude);
+        allOrNothing = allOrNothing == null || allOrNothing;
+        tagsAndCommits = tagsAndCommits != null && tagsAndCommits;
     }
 
     /** What becomes of changes that are made in Roster. */

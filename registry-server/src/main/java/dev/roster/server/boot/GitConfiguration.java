@@ -10,6 +10,7 @@ import dev.roster.server.config.git.GitPoller;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.git.GitWebhooks;
 import dev.roster.server.config.git.Repositories;
+import dev.roster.server.config.git.RevisionCache;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.secret.SecretVault;
@@ -35,7 +36,7 @@ import org.springframework.context.annotation.Import;
 /** Namespaces that follow a Git repository. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GitProperties.class)
-@Import({GitMetrics.class, GitSources.class, GitWebhooks.class})
+@Import({GitMetrics.class, GitSources.class, GitWebhooks.class, RevisionCache.class})
 class GitConfiguration {
     /** Less than the console's request timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);

@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.GitRevisions;
 import dev.roster.server.config.apollo.AccessKeys;
 import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.apollo.ApolloNamespaces;
@@ -126,8 +127,9 @@ class ProtocolFeatureConfiguration {
     @Bean
     @ConditionalOnProtocol(Protocol.CONFIG)
     ConfigEnvironments configEnvironments(Store store, EffectiveConfigs effective, ConfigSecrets secrets,
-            ConfigProperties properties, Optional<ConfigEnvironments.Decryption> key) {
-        Labels labels = new Labels(new NamespaceName(properties.namespace()), properties.namespacesByLabel());
+            ConfigProperties properties, Optional<ConfigEnvironments.Decryption> key, GitRevisions revisions) {
+        Labels labels = new Labels(new NamespaceName(properties.namespace()), properties.namespacesByLabel(),
+                revisions);
         return new ConfigEnvironments(store, effective, secrets, labels, key.orElse(null));
     }
 

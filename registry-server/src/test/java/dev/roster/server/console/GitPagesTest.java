@@ -42,15 +42,30 @@ class GitPagesTest extends ChangesTest {
     void tellsReadersWhyACommitWasRefused() {
         follow("REFUSE");
         String good = host.head();
-        host.commit(Map.of("orders.yml", "a: 1\nb: c: d\n"));
+        host.commit(Map.of("application.yml", "a: 1\nb: c: d\n"));
         push("Fetch now");
 
         signInAs("reader");
         open("/git");
 
-        assertThat(shown("#failure")).contains(host.head().substring(0, 12), "orders.yml Line 2, column 5:");
+        assertThat(shown("#failure")).contains(host.head().substring(0, 12), "application.yml Line 2, column 5:");
         assertThat(shown("#commit")).contains(good.substring(0, 12));
         assertThat(shown("main")).doesNotContain("Fetch now", "Settings", "Stop syncing");
+    }
+
+    @Test
+    void showsAPartlyPublishedCommitUntilTheBrokenFileIsExcluded() {
+        follow("REFUSE");
+        host.commit(Map.of("orders.yml", "a: 2", "stale.yml", "b: c: d"));
+        push("Fetch now");
+        assertThat(shown(".verdict")).isEqualTo("The latest commit was published in part.");
+
+        browser.click("Settings");
+        push("Save and fetch", Map.of("exclude", "stale.yml, *.md"));
+        push("Fetch now");
+
+        assertThat(shown(".verdict")).isEqualTo("Up to date with main.");
+        assertThat(shown("#source")).contains("stale.yml, *.md");
     }
 
     @Test

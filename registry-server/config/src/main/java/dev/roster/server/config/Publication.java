@@ -9,6 +9,7 @@ import dev.roster.server.config.format.ErrorKinds;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringStart;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param format how it is written
  * @param content the whole document, to {@value #MAX_CONTENT_BYTES} bytes of UTF-8
  * @param comment optional, at most {@value #MAX_COMMENT_CHARACTERS} characters
+ * @param uniqueKeys false lets properties repeat a key, for files that were written for another server
  */
-public record Publication(DocumentFormat format, String content, @Nullable String comment) {
+public record Publication(DocumentFormat format, String content, @Nullable String comment, boolean uniqueKeys) {
 
     /** Largest document, in bytes of UTF-8: larger ones are data, not configuration. Half of what the store takes. */
     public static final int MAX_CONTENT_BYTES = 1024 * 1024;
@@ -42,7 +44,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         }
         content = withoutMark(content);
         String document = content;
-        format.check(document).ifPresent(flaw -> {
+        format.check(document, uniqueKeys).ifPresent(flaw -> {
             throw SecretText.concerns(document)
                     ? new InvalidDocumentException(format, ErrorKinds.withoutValues(format, document, flaw), "")
                     : refused(format, document, flaw);
@@ -52,6 +54,16 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         if (bytes > MAX_CONTENT_BYTES) {
             throw tooLarge(bytes + " bytes");
         }
+    }
+
+    /** Checks a document that was written for Roster, where a repeated key is an error. */
+    public Publication(DocumentFormat format, String content, @Nullable String comment) {
+        this(format, content, comment, true);
+    }
+
+    /** Returns warnings about repeated keys. They quote nothing of a document with secrets. */
+    public List<DocumentError> duplicateKeys() {
+        return format.duplicateKeys(content, !SecretText.concerns(content));
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.roster.server.fixture.git.GitHost;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,17 @@ class GitApiTest extends ServerTest {
         assertThat(
                 read(send(json(admin("/git").header("If-Match", "\"1\""), "PUT", settings)), GitStatus.class).number())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void keepsAllOrNothingUnlessAnUpdateNamesIt() {
+        assertThat(status().allOrNothing()).isFalse();
+
+        for (String more : List.of(", \"allOrNothing\": true}", "}")) {
+            HttpResponse<String> set = send(
+                    json(admin("/git").header("If-Match", "*"), "PUT", "{\"url\": \"" + host.httpUrl() + "\"" + more));
+            assertThat(read(set, GitStatus.class).allOrNothing()).isTrue();
+        }
     }
 
     @Test

@@ -86,7 +86,8 @@ class ManyPushesTest extends ServerTest {
         commits.add(host.commit(first));
         trees.put(host.head(), first);
         send(json(admin("/git"), "PUT",
-                "{\"url\": \"%s\", \"webhookSecret\": \"%s\"}".formatted(host.httpUrl(), SECRET)));
+                "{\"url\": \"%s\", \"webhookSecret\": \"%s\", \"allOrNothing\": true}".formatted(host.httpUrl(),
+                        SECRET)));
         fetchAndCheck();
         checked = store.view().revision().value();
 

@@ -75,7 +75,7 @@ public final class PropertyEdits {
      * @throws PropertyEditException if the format is not supported, or the text is invalid or has too many properties
      */
     public static PropertyEdits of(DocumentFormat format, String content) {
-        SpringDocuments loaded = supports(format) && format.check(content).isEmpty()
+        SpringDocuments loaded = supports(format) && format.check(content, false).isEmpty()
                 ? SpringDocuments.load(format, content)
                 : null;
         if (loaded == null || !loaded.complete()) {
@@ -264,7 +264,7 @@ public final class PropertyEdits {
             }
             int properties = documents.stream().mapToInt(one -> one.properties().size()).sum();
             parsed += Math.max(Math.max(MIN_COST, proposal.length()), PROPERTY_COST * properties);
-            Optional<DocumentError> error = format.check(proposal);
+            Optional<DocumentError> error = format.check(proposal, false);
             SpringDocuments loaded = error.isEmpty() ? SpringDocuments.load(format, proposal) : null;
             if (loaded == null || !loaded.complete()) {
                 if (rejection == null && error.filter(one -> one.problem().contains("undefined alias")).isPresent()) {

@@ -3,6 +3,7 @@ package dev.roster.server.config.effective;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.GitRevisions.Snapshot;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
@@ -14,7 +15,9 @@ import dev.roster.server.config.spring.FileSearch.Taken;
 import dev.roster.server.config.spring.SpringDocument.TypedValue;
 import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.platform.Sha256;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
@@ -77,20 +80,34 @@ public final class ConfigEnvironments {
         }
     }
 
-    /** Starts reading at the current revision; empty if a label maps to no namespace. */
+    /** Starts reading at the current revision; empty if a label is unknown. May wait for a repository. */
     public Optional<Reading> open(Caller caller, EnvironmentQuery query) {
+        Map<String, Snapshot> snapshots = fetchRevisions(caller, query);
         ReadView view = store.view();
         SequencedMap<String, ConfigFiles> byLabel = new LinkedHashMap<>();
         for (String label : query.labels().reversed()) {
             Optional<NamespaceName> namespace = labels.find(view, label);
             // No branch is known as a label until the home namespace has a commit.
             ConfigFiles.requireFetched(view, namespace.orElse(labels.home()), caller);
-            if (namespace.isEmpty()) {
+            if (namespace.isEmpty() && !snapshots.containsKey(label)) {
                 return Optional.empty();
             }
-            byLabel.put(label, new ConfigFiles(view, namespace.get(), caller, documents));
+            byLabel.put(label, new ConfigFiles(view, namespace.orElse(labels.home()), caller, documents,
+                    namespace.isEmpty() ? snapshots.get(label) : null));
         }
         return Optional.of(new Reading(query, byLabel, view.revision().value()));
+    }
+
+    /** Runs before the view of a response is taken, which might be compacted during a fetch. */
+    private Map<String, Snapshot> fetchRevisions(Caller caller, EnvironmentQuery query) {
+        Map<String, Snapshot> snapshots = new HashMap<>();
+        for (String label : query.labels()) {
+            if (labels.mayBeRevision(store.view(), label)
+                    && caller.rights().allowSomewhere(Role.READER, labels.home(), Kind.ITEMS)) {
+                labels.revisions().find(labels.home(), label).ifPresent(found -> snapshots.put(label, found));
+            }
+        }
+        return snapshots;
     }
 
     /** Reads one response at one revision; denies a caller who may not read a needed item or secret. One thread. */
@@ -120,7 +137,7 @@ public final class ConfigEnvironments {
                     Release release = files.release(taken.path());
                     served.put(release.item(), release.entry().version());
                     sources.add(new Source(name(taken, label), values(files, release, taken)));
-                    state.add(release.item() + " " + release.entry().version() + " " + taken.number());
+                    state.add(files.state(release) + " " + taken.number());
                 }
                 versions.addFirst(files.version());
             });

@@ -4,12 +4,15 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.GitRevisions;
+import dev.roster.server.config.GitRevisions.Snapshot;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.git.GitTree;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.FileSearch;
@@ -28,6 +31,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +55,8 @@ final class ConfigFiles implements FileSearch.Tree {
     private final ConfigView view;
     private final NamespaceName namespace;
     private final @Nullable GitTree git;
+    private final @Nullable Snapshot snapshot;
+    private final Set<String> unavailable;
     private final Caller caller;
     private final ReadDocuments documents;
     private final Map<ItemKey, Long> tried = new HashMap<>();
@@ -83,10 +91,22 @@ final class ConfigFiles implements FileSearch.Tree {
     }
 
     ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents) {
+        this(store, namespace, caller, documents, null);
+    }
+
+    /** Presents a tag or commit of the namespace's repository instead of its items, unless that is null. */
+    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents,
+            @Nullable Snapshot snapshot) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         this.view = new ConfigView(store);
         this.namespace = namespace;
         this.git = GitTree.find(store, namespace).orElse(null);
+        this.snapshot = snapshot;
+        this.unavailable = snapshot != null
+                ? snapshot.unavailable()
+                : Optional.ofNullable(git).stream().flatMap(tree -> tree.unavailable().stream())
+                        .map(GitRevisions::lookupPath)
+                        .collect(Collectors.toSet());
         this.caller = caller;
         this.documents = documents;
     }
@@ -118,7 +138,11 @@ final class ConfigFiles implements FileSearch.Tree {
                         ? path
                         : stem + "-" + profile + path.substring(stem.length())),
                 Stream.of(path)).toList();
-        return folders(query, label).stream()
+        // An import names the resources in an application's folder like orders.nginx.conf.
+        Stream<String> folders = git == null
+                ? Stream.concat(Stream.of(""), query.applications().stream().map(name -> name + "/"))
+                : folders(query, label).stream();
+        return folders
                 .flatMap(folder -> forms.stream().flatMap(form -> find(folder + form).stream()))
                 .findFirst().map(this::release);
     }
@@ -136,11 +160,19 @@ final class ConfigFiles implements FileSearch.Tree {
 
     /** Returns the commit, or else the revision of the last change or deletion of an item that was looked up. */
     String version() {
+        if (snapshot != null) {
+            return snapshot.commit();
+        }
         return git != null
                 ? git.commit()
                 : Long.toString(
                         tried.keySet().stream().flatMap(item -> view.findLast(item).stream())
                                 .mapToLong(ReleaseEntry::revision).max().orElse(0));
+    }
+
+    /** Returns a text that changes with a file and is the same on all members. */
+    String state(Release release) {
+        return release.item() + " " + (snapshot == null ? Long.toString(release.entry().version()) : snapshot.commit());
     }
 
     Footprint footprint() {
@@ -155,6 +187,16 @@ final class ConfigFiles implements FileSearch.Tree {
 
     @Override
     public Optional<String> find(String path) {
+        if (unavailable.contains(GitRevisions.lookupPath(path))) {
+            throw unusable(path,
+                    snapshot == null
+                            ? "is broken and has no earlier version. See the status of its Git source"
+                            : "is binary, too large or an LFS pointer, or has a misplaced secret");
+        }
+        if (snapshot != null) {
+            return Optional.ofNullable(snapshot.files().get(GitRevisions.lookupPath(path)))
+                    .map(release -> take(path, release.item(), () -> release));
+        }
         if (git != null) {
             return git.item(path).filter(this::exists).map(item -> take(path, item));
         }
@@ -168,6 +210,9 @@ final class ConfigFiles implements FileSearch.Tree {
 
     @Override
     public List<SpringDocument> load(String path) {
+        if (git != null && release(path).entry().format() == DocumentFormat.TEXT) {
+            throw unusable(path, "is not valid Spring configuration");
+        }
         SpringDocuments read = documents.read(release(path));
         weight += ReadDocuments.weight(read);
         if (!read.complete() || weight > MAX_WEIGHT) {
@@ -180,17 +225,36 @@ final class ConfigFiles implements FileSearch.Tree {
         return read.documents();
     }
 
+    private GitUnavailableException unusable(String path, String why) {
+        return new GitUnavailableException(
+                "The file " + path.substring(path.lastIndexOf('/') + 1) + " of namespace " + namespace + " " + why);
+    }
+
     private List<String> folders(EnvironmentQuery query, String label) {
-        return git == null
+        GitTree tree = git;
+        return tree == null
                 ? List.of("")
-                : SearchFolders.of(git.searchPaths(), git::folders, query, label.isEmpty() ? git.branch() : label);
+                : SearchFolders.of(tree.searchPaths(), () -> paths(tree), query,
+                        label.isEmpty() ? tree.branch() : label);
+    }
+
+    private List<String> paths(GitTree tree) {
+        return Stream.concat(snapshot == null ? tree.paths().stream() : snapshot.files().keySet().stream(),
+                unavailable.stream()).toList();
+    }
+
+    private String take(String path, ItemKey item) {
+        return take(path, item, () -> view.getRelease(item));
     }
 
     /** Denies access instead of skipping the file, since the client would not notice that it is missing. */
-    private String take(String path, ItemKey item) {
+    private String take(String path, ItemKey item, Supplier<Release> version) {
         caller.require(Role.READER, item.place());
         if (!found.containsKey(path)) {
-            Release release = view.getRelease(item);
+            Release release = version.get();
+            if (LfsPointer.matches(release.content())) {
+                throw unusable(path, LfsPointer.PROBLEM);
+            }
             weight += release.content().length();
             if (weight > MAX_WEIGHT) {
                 throw new InvalidArgumentException("item", item, "fewer or smaller items for one application");
@@ -224,6 +288,8 @@ final class ConfigFiles implements FileSearch.Tree {
     }
 
     private static List<Object> layoutOf(@Nullable GitTree git) {
-        return git == null ? List.of() : List.of(git.commit(), git.branch(), git.folder(), git.searchPaths());
+        return git == null
+                ? List.of()
+                : List.of(git.commit(), git.branch(), git.folder(), git.searchPaths(), git.revision());
     }
 }

@@ -1,6 +1,7 @@
 package dev.roster.server.config.effective;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.GitRevisions;
 import dev.roster.server.config.git.GitTree;
 import dev.roster.server.store.ReadView;
 import java.util.Map;
@@ -13,8 +14,9 @@ import java.util.Set;
  *
  * @param home the namespace of clients that name no label
  * @param named namespaces by label, as the operator has set them
+ * @param revisions resolves the labels that have no namespace
  */
-public record Labels(NamespaceName home, Map<String, NamespaceName> named) {
+public record Labels(NamespaceName home, Map<String, NamespaceName> named, GitRevisions revisions) {
 
     private static final Set<String> USUAL = Set.of("main", "master");
 
@@ -23,6 +25,11 @@ public record Labels(NamespaceName home, Map<String, NamespaceName> named) {
 
     public Labels {
         named = Map.copyOf(named);
+    }
+
+    /** Labels without tags and commits. */
+    public Labels(NamespaceName home, Map<String, NamespaceName> named) {
+        this(home, named, GitRevisions.NONE);
     }
 
     /** Returns the namespace of a label, if it has one. */
@@ -40,6 +47,11 @@ public record Labels(NamespaceName home, Map<String, NamespaceName> named) {
                         .filter(tree -> tree.url().equals(own.url()) && tree.folder().equals(own.folder())
                                 && isAt(tree, label))
                         .map(GitTree::namespace).findFirst();
+    }
+
+    /** Returns whether a label can only be a tag or commit of the home namespace's repository. */
+    boolean mayBeRevision(ReadView view, String label) {
+        return find(view, label).isEmpty() && GitTree.find(view, home).isPresent();
     }
 
     private static boolean isAt(GitTree tree, String label) {

@@ -39,9 +39,14 @@ public enum DocumentFormat {
      * @return the first error, empty if there is none; an empty document is valid unless the format is JSON or XML
      */
     public Optional<DocumentError> check(String content) {
+        return check(content, true);
+    }
+
+    /** Validates a document. Unless {@code uniqueKeys}, properties may repeat a key, as Spring Boot allows. */
+    public Optional<DocumentError> check(String content, boolean uniqueKeys) {
         return loneSurrogate(content).or(() -> switch (this) {
             case YAML -> YamlCheck.firstFlaw(content);
-            case PROPERTIES -> PropertiesCheck.firstFlaw(content);
+            case PROPERTIES -> PropertiesCheck.firstFlaw(content, uniqueKeys);
             case JSON -> JsonCheck.firstFlaw(content);
             case TOML -> TomlReader.firstFlaw(content);
             case XML -> XmlCheck.firstFlaw(content);
@@ -56,6 +61,11 @@ public enum DocumentFormat {
             case YAML -> YamlCheck.oddColons(content);
             case JSON, TOML, XML, TEXT -> List.of();
         };
+    }
+
+    /** Returns warnings about repeated keys in an otherwise valid document. Unless {@code named}, quotes no key. */
+    public List<DocumentError> duplicateKeys(String content, boolean named) {
+        return this == PROPERTIES ? PropertiesCheck.duplicateKeys(content, named) : List.of();
     }
 
     /** A lone surrogate cannot be encoded in UTF-8, so the stored text would differ from the published one. */

@@ -25,9 +25,9 @@ final class PropertiesCheck {
 
     private PropertiesCheck() {}
 
-    static Optional<DocumentError> firstFlaw(String content) {
+    static Optional<DocumentError> firstFlaw(String content, boolean uniqueKeys) {
         try {
-            new Reading(content, true, (document, offset, key, value, start, end) -> {}).document();
+            new Reading(content, uniqueKeys, (document, offset, key, value, start, end) -> {}).document();
             return Optional.empty();
         } catch (FlawFoundException e) {
             return Optional.of(e.in(content, EXPECTED));
@@ -79,6 +79,25 @@ final class PropertiesCheck {
         } catch (FlawFoundException e) {
             return List.of();
         }
+    }
+
+    /** Returns the first keys that repeat an earlier one of their document. Unless {@code named}, quotes no key. */
+    static List<DocumentError> duplicateKeys(String content, boolean named) {
+        List<DocumentError> found = new ArrayList<>();
+        Map<String, Integer> previous = new HashMap<>();
+        try {
+            new Reading(content, false, (document, offset, key, value, start, end) -> {
+                Integer before = previous.put(document + " " + key, offset);
+                if (before != null && found.size() < MAX_HINTS) {
+                    found.add(DocumentError.at(content, offset, "duplicate key" + (named ? " " + key : "")
+                            + ", which overrides line " + DocumentError.at(content, before, "", "").line(),
+                            "each key once"));
+                }
+            }).document();
+        } catch (FlawFoundException e) {
+            throw new IllegalArgumentException("not properties: " + e.getMessage(), e);
+        }
+        return found;
     }
 
     /** Receives each entry with the span of its value. */

@@ -13,183 +13,312 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
-import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.LfsPointer;
+import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.FileContents.Content;
+import dev.roster.server.config.git.FileContents.Unusable;
+import dev.roster.server.config.git.FileContents.Usable;
+import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.config.transfer.UnrelatedFiles;
+import dev.roster.server.security.Application;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a commit's changes to a namespace, reading only files that differ from the applied commit. Single use. */
 final class CommitReader {
     static final int MAX_FILES = ChangePlan.Size.PARTS.maxChanges();
-    /** Twice what may be published, since files that turn out to be binary are read as well. */
-    private static final long MAX_READ_BYTES = 2L * ChangePlan.Size.PARTS.maxContentBytes();
+    /** Bounds the stored list of unavailable files, which every Config request reads. */
+    private static final int MAX_BROKEN = 500;
 
+    private final ReadView view;
     private final NamespaceName namespace;
+    private final Settings settings;
     private final Branch branch;
+    private final FileContents contents;
+    private final Layout layout;
     private final ConfigView items;
     private final DocumentChecks checks;
+    private final @Nullable AppliedCommit applied;
     private final Map<String, TrackedFile> before;
-    private final Map<String, TrackedFile> after = new LinkedHashMap<>();
+    private final Map<String, TrackedFile> after = new TreeMap<>();
+    private final Map<String, Slot> slots = new HashMap<>();
+    private final Map<String, Content> changed = new TreeMap<>();
+    private final Set<String> unavailable = new TreeSet<>();
     private final List<ItemChange> changes = new ArrayList<>();
     private final List<FileWarning> faults = new ArrayList<>();
     private final List<FileWarning> notes = new ArrayList<>();
     private final List<FileWarning> losses = new ArrayList<>();
-    private long readBytes;
+    private @Nullable FileOwners owners;
 
     /**
-     * The changes of a valid commit.
+     * What a commit publishes.
      *
      * @param tracking stores the files that differ
-     * @param paths the file of each item
      * @param losses existing items that are replaced or deleted
+     * @param unavailable paths of broken files that have no good version
+     * @param failure names the broken files, null if there are none
      */
-    record Difference(List<ItemChange> changes, List<Operation> tracking, Map<ItemName, String> paths,
-            List<FileWarning> notes,
-            List<FileWarning> losses) {}
+    record Difference(List<ItemChange> changes, List<Operation> tracking, List<FileWarning> notes,
+            List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {}
 
-    CommitReader(ReadView view, NamespaceName namespace, Branch branch) {
+    CommitReader(ReadView view, NamespaceName namespace, Settings settings, Branch branch, SecretVault vault) {
+        this.view = view;
         this.namespace = namespace;
+        this.settings = settings;
         this.branch = branch;
+        this.contents = new FileContents(view, namespace, branch, vault);
+        this.layout = new Layout(settings.location());
         this.items = new ConfigView(view);
         // A user with push access must not be able to probe encrypted secrets through schema validation.
         this.checks = ConfigChecks.of(view);
+        this.applied = AppliedCommit.find(view, namespace).orElse(null);
         this.before = TrackedFile.all(view, namespace);
     }
 
     /**
      * Reads the head of the branch.
      *
-     * @throws FailedException if the commit is invalid
+     * @throws FailedException if nothing of the commit can be published
      */
-    Difference read(GitLocation location) {
-        List<Entry> files = branch.files(MAX_FILES + 1);
-        if (files.size() > MAX_FILES) {
-            throw refused("There are more than " + MAX_FILES + " files. Name the folder that holds the configuration");
-        }
-        Map<String, Slot> slots = new Layout(location).of(files.stream().map(Entry::path).toList());
-        files.forEach(file -> take(file, Objects.requireNonNull(slots.get(file.path()))));
+    Difference read() {
+        List<Entry> files = contents.list();
+        slots.putAll(layout.of(files.stream().map(Entry::path).toList()));
+        files.forEach(this::take);
+        changed.forEach(this::judge);
         if (!faults.isEmpty()) {
-            throw refused(faults.size() == 1 ? "1 file is broken" : faults.size() + " files are broken");
+            holdBack();
         }
         if (after.isEmpty()) {
-            throw refused("There is no text file in "
-                    + (location.folder().isEmpty() ? "the branch" : "the folder " + location.folder()));
+            String folder = settings.location().folder();
+            throw refused(faults.isEmpty()
+                    ? "There is no text file in " + (folder.isEmpty() ? "the branch" : "the folder " + folder)
+                            + (settings.location().filter().equals(FileFilter.ALL)
+                                    ? ""
+                                    : " that include and exclude select")
+                    : countBroken());
         }
-        Map<ItemName, String> paths = new HashMap<>();
-        after.forEach((path, file) -> paths.put(file.item(), path));
-        items.itemKeys(namespace, null, item -> !paths.containsKey(item.name()), MAX_FILES + 1).forEach(this::delete);
-        return new Difference(changes, tracking(), paths, notes, losses);
+        Set<ItemName> names = after.values().stream().map(TrackedFile::item).collect(Collectors.toSet());
+        if (names.size() < after.size()) {
+            throw refused(countBroken() + ", and another file takes the item of one that is held back");
+        }
+        changed.forEach((path, content) -> {
+            if (content instanceof Usable usable && after.containsKey(path)) {
+                publish(path, usable);
+            }
+        });
+        items.itemKeys(namespace, null, item -> !names.contains(item.name()), MAX_FILES + 1).forEach(this::delete);
+        Failure failure = faults.isEmpty()
+                ? null
+                : new Failure(Cause.REFUSED, branch.head(),
+                        countBroken() + ". The files of other applications are published", faults);
+        return new Difference(changes, tracking(), allNotes(), losses, List.copyOf(unavailable), failure);
     }
 
     private FailedException refused(String reason) {
         return FailedException.refused(branch.head(), reason, faults);
     }
 
-    private void take(Entry file, Slot slot) {
+    private String countBroken() {
+        return faults.size() == 1 ? "1 file is broken" : faults.size() + " files are broken";
+    }
+
+    private void take(Entry file) {
         String path = file.path();
+        Slot slot = slot(path);
         if (slot.isDocument() && !slot.item().value().equals(slot.wanted())) {
             notes.add(FileWarning.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
                     + " is taken or not allowed. Config server's clients read it; Roster's own do so only if they import that item"));
         }
         TrackedFile tracked = new TrackedFile(slot.item(), file.blob());
-        if (file.isPlain() && tracked.equals(before.get(path))) {
-            after.put(path, tracked);
-            return;
+        after.put(path, tracked);
+        if (!file.isPlain() || !tracked.equals(before.get(path))
+                || (applied != null && !applied.complete() && lastGood(path).isEmpty())) {
+            changed.put(path, contents.read(file, slot, text -> mayBeText(path, text)));
         }
+    }
+
+    /** Files that are no documents may be templates. One that was valid in its format must stay so. */
+    private boolean mayBeText(String path, String text) {
+        boolean lenient = !settings.allOrNothing();
+        if (lenient && UnrelatedFiles.isOfAnotherTool(path, text)) {
+            return true;
+        }
+        Slot slot = slot(path);
+        return current(slot.item()).filter(release -> release.entry().format() == slot.format()).isEmpty()
+                && (!slot.isDocument() || (lenient && UnrelatedFiles.isList(text)));
+    }
+
+    /** Decides whether a changed file is published, left out or broken. */
+    private void judge(String path, Content content) {
+        Slot slot = slot(path);
+        switch (content) {
+            case Usable usable -> {
+                FileWarning error = usable.error();
+                if (error != null && isReadBySpring(path, usable.publication().content())) {
+                    reject(path, error);
+                } else {
+                    checkRules(path, usable.publication());
+                }
+            }
+            case Unusable(FileWarning error) -> {
+                boolean unrelated = !settings.allOrNothing()
+                        && (UnrelatedFiles.isDocumentation(path) || UnrelatedFiles.isOfAnotherTool(path, ""));
+                if (!unrelated && (slot.isDocument() || lastGood(path).isPresent() || isReadBySpring(path, ""))) {
+                    reject(path, error);
+                } else {
+                    after.remove(path);
+                    notes.add(error.after("is left out: "));
+                }
+            }
+        }
+    }
+
+    private boolean isReadBySpring(String path, String text) {
+        return slot(path).hasProperties() && !UnrelatedFiles.isOfAnotherTool(path, text)
+                && (owners().isImported(path) || (slot(path).isDocument() && (owners().isShared(path)
+                        || owners().readWith(path).stream().anyMatch(other -> !other.equals(path) && !isList(other)))));
+    }
+
+    /** Playbooks such as {@code deploy.yml} and {@code deploy-db.yml} are named like the files of an application. */
+    private boolean isList(String path) {
+        return texts(path).anyMatch(UnrelatedFiles::isList);
+    }
+
+    private void checkRules(String path, Publication publication) {
+        ItemName item = slot(path).item();
         try {
-            text(file, slot).ifPresent(text -> {
-                publish(path, slot, text);
-                after.put(path, tracked);
-            });
+            if (current(item).filter(release -> isSame(release, publication)).isEmpty()) {
+                publication.requireAllowed(new ItemKey(namespace, item), checks);
+            }
         } catch (InvalidDocumentException e) {
-            faults.add(FileWarning.of(path, e.flaw()));
+            reject(path, FileWarning.of(path, e.flaw()));
         } catch (InvalidArgumentException e) {
-            faults.add(FileWarning.of(path, "expected " + e.expected()));
+            reject(path, FileWarning.of(path, "expected " + e.expected()));
         }
     }
 
-    private Optional<String> text(Entry file, Slot slot) {
-        if (!file.isPlain()) {
-            return unreadable(file, slot, "is a symbolic link or a submodule");
-        }
-        if (file.path().length() > GitTree.MAX_PATH_CHARACTERS) {
-            return unreadable(file, slot, "has a path of more than " + GitTree.MAX_PATH_CHARACTERS + " characters");
-        }
-        byte[] bytes = branch.read(file, Publication.MAX_CONTENT_BYTES).orElse(null);
-        if (bytes == null) {
-            return unreadable(file, slot, "is larger than " + Publication.MAX_CONTENT_BYTES + " bytes");
-        }
-        readBytes += bytes.length;
-        if (readBytes > MAX_READ_BYTES) {
-            throw refused("The files that differ have more than " + MAX_READ_BYTES + " bytes together");
-        }
-        return decode(bytes, slot.format()).filter(text -> text.indexOf('\0') < 0)
-                .or(() -> unreadable(file, slot, "is no text in UTF-8"));
+    private void reject(String path, FileWarning fault) {
+        after.remove(path);
+        faults.add(fault);
+        unavailable.add(path);
     }
 
-    private static Optional<String> decode(byte[] bytes, DocumentFormat format) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException e) {
-            // Spring Boot reads properties files as ISO 8859-1.
-            return format == DocumentFormat.PROPERTIES
-                    ? Optional.of(new String(bytes, StandardCharsets.ISO_8859_1))
-                    : Optional.empty();
+    /** Keeps the published files of every application that reads a broken file and has a good version to keep. */
+    private void holdBack() {
+        if (settings.allOrNothing() || faults.size() > MAX_BROKEN) {
+            throw refused(countBroken());
+        }
+        Set<String> broken = new TreeSet<>(unavailable);
+        Map<String, String> held = new TreeMap<>();
+        for (String path : broken) {
+            Set<String> group = owners().readWith(path);
+            boolean shared = group.stream().anyMatch(owners()::isShared);
+            boolean hasGoodVersion = applied != null && !applied.unavailable().contains(path)
+                    && (before.containsKey(path)
+                            ? lastGood(path).isPresent()
+                            : shared || group.stream().anyMatch(before::containsKey));
+            if (shared && (hasGoodVersion || Layout.SHARED.equals(slot(path).wanted()))) {
+                throw refused(countBroken() + ". " + path + " is shared, so all applications are held back");
+            }
+            if (hasGoodVersion) {
+                unavailable.remove(path);
+                group.forEach(file -> held.putIfAbsent(file, path));
+            } else if (applied == null && current(slot(path).item()).isPresent()) {
+                // The item from before the namespace had a repository is the last good version.
+                unavailable.remove(path);
+                changed.remove(path);
+                after.put(path, new TrackedFile(slot(path).item(), ""));
+            }
+        }
+        held.forEach((path, cause) -> {
+            if (!broken.contains(path) && !Objects.equals(after.get(path), before.get(path))) {
+                notes.add(FileWarning.of(path, "is held back until " + cause + " is fixed"));
+            }
+            changed.remove(path);
+            after.compute(path, (_, _) -> before.get(path));
+        });
+        if (applied != null) {
+            applied.unavailable().stream().filter(held::containsKey).forEach(unavailable::add);
+        }
+        if (unavailable.size() > MAX_BROKEN) {
+            throw refused(countBroken());
         }
     }
 
-    /** An error for documents and previously published files, which applications need; else only a warning. */
-    private Optional<String> unreadable(Entry file, Slot slot, String why) {
-        if (slot.isDocument() || before.containsKey(file.path())) {
-            faults.add(FileWarning.of(file.path(), why));
-        } else {
-            notes.add(FileWarning.of(file.path(), "is left out: it " + why));
+    private FileOwners owners() {
+        if (owners == null) {
+            Map<String, Slot> all = new HashMap<>(layout.of(before.keySet()));
+            all.putAll(slots);
+            owners = new FileOwners(layout, all, name -> Application.exists(view, namespace, name), this::texts);
         }
-        return Optional.empty();
+        return owners;
     }
 
-    private void publish(String path, Slot slot, String text) {
-        ItemKey item = new ItemKey(namespace, slot.item());
-        Release current = items.findRelease(item).orElse(null);
-        Publication publication = publication(slot, text, current);
-        if (current != null && isSame(current, publication)) {
+    private Stream<String> texts(String path) {
+        return Stream.concat(lastGood(path).map(Release::content).stream(),
+                changed.get(path) instanceof Usable usable ? Stream.of(usable.sealed()) : Stream.empty());
+    }
+
+    private Slot slot(String path) {
+        return Objects.requireNonNull(slots.get(path), path);
+    }
+
+    private Optional<Release> current(ItemName item) {
+        return items.findRelease(new ItemKey(namespace, item));
+    }
+
+    /** Release ad65d1c published LFS pointers, which are no version to keep. */
+    private Optional<Release> lastGood(String path) {
+        return Optional.ofNullable(before.get(path)).flatMap(file -> current(file.item()))
+                .filter(release -> !LfsPointer.matches(release.content()));
+    }
+
+    private void publish(String path, Usable file) {
+        notes.addAll(file.warnings());
+        FileWarning error = file.error();
+        if (error != null && slot(path).isDocument()) {
+            notes.add(error.after("is no Spring configuration, and is kept as plain text: "));
+        }
+        ItemName item = slot(path).item();
+        Release current = current(item).orElse(null);
+        if (current != null && isSame(current, file.publication())) {
             return;
         }
-        publication.requireAllowed(item, checks);
-        changes.add(new ItemChange.Publish(item, publication,
+        changes.add(new ItemChange.Publish(new ItemKey(namespace, item), file.publication(),
                 current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
         if (current != null) {
-            losses.add(FileWarning.of(item.name().value(), "is replaced by " + path));
+            losses.add(FileWarning.of(item.value(), "is replaced by " + path));
         }
     }
 
-    /** Other files may be templates and fall back to plain text. One that was valid in its format must stay so. */
-    private Publication publication(Slot slot, String text, @Nullable Release current) {
-        String comment = branch.head().comment();
-        try {
-            return new Publication(slot.format(), text, comment);
-        } catch (InvalidDocumentException e) {
-            if (slot.isDocument() || (current != null && current.entry().format() == slot.format())) {
-                throw e;
-            }
-            return new Publication(DocumentFormat.TEXT, text, comment);
-        }
+    /** Warnings about a line stay while their file does, since it is not read again. */
+    private List<FileWarning> allNotes() {
+        Stream<FileWarning> kept = applied == null
+                ? Stream.empty()
+                : applied.notes().stream().filter(
+                        note -> note.line() > 0 && after.containsKey(note.file()) && !changed.containsKey(note.file()));
+        return Stream.concat(notes.stream(), kept).distinct().sorted(Comparator.comparing(FileWarning::file)).toList();
     }
 
     /** A file with a plaintext secret never equals the stored one, so that the secret cannot be guessed. */

@@ -8,6 +8,7 @@ import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.git.Repositories.Branch;
+import dev.roster.server.config.git.Repositories.Entry;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The files that changes of items write and delete. An item keeps its file; a new one gets a file at the top. */
 final class EditedFiles {
@@ -35,11 +37,14 @@ final class EditedFiles {
         this.namespace = namespace;
         this.tracked = tracked;
         this.branch = branch;
-        branch.files(CommitReader.MAX_FILES).forEach(file -> paths.add(file.path()));
+        Map<String, Entry> files = new HashMap<>();
+        branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
+        paths.addAll(files.keySet());
         Map<ItemName, String> byItem = new HashMap<>();
         tracked.forEach((path, file) -> byItem.put(file.item(), path));
         for (Release version : versions) {
             String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(version));
+            requireEditable(path, files.get(path));
             if (version.entry().action() == Action.DELETED) {
                 deleted.add(path);
             } else {
@@ -47,6 +52,18 @@ final class EditedFiles {
             }
         }
         paths.removeAll(deleted);
+    }
+
+    private void requireEditable(String path, @Nullable Entry file) {
+        TrackedFile published = tracked.get(path);
+        if (published != null && (file == null || !file.blob().equals(published.blob()))) {
+            throw new FollowsGitException(namespace, "the file " + path
+                    + " has changes that are held back. Fix the broken file in the repository first");
+        }
+        if (file != null && file.isLinked()) {
+            throw new FollowsGitException(namespace,
+                    "the file " + path + " is behind a symbolic link. Change the file that the link points to");
+        }
     }
 
     private String addFile(Release version) {
@@ -65,11 +82,14 @@ final class EditedFiles {
     }
 
     /** Rejects changes whose commit, when fetched, would be invalid or yield other items than those being stored. */
-    void requireSameWhenFetched(Layout layout) {
+    void requireSameWhenFetched(GitLocation location) {
+        written.keySet().stream().filter(location.filter().matcher().negate()).findFirst().ifPresent(path -> {
+            throw new FollowsGitException(namespace, "its include and exclude patterns leave out the file " + path);
+        });
         if (paths.size() > CommitReader.MAX_FILES || (written.isEmpty() && deleted.size() == tracked.size())) {
             throw new FollowsGitException(namespace, "it must keep 1 to " + CommitReader.MAX_FILES + " files");
         }
-        layout.of(paths).forEach((path, slot) -> {
+        new Layout(location).of(paths).forEach((path, slot) -> {
             Release version = written.get(path);
             TrackedFile file = tracked.get(path);
             if (version != null) {
@@ -100,6 +120,10 @@ final class EditedFiles {
     Map<String, String> written() {
         return written.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, file -> file.getValue().content()));
+    }
+
+    boolean isWritten(String path) {
+        return written.containsKey(path);
     }
 
     Set<String> deleted() {

@@ -26,14 +26,14 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
     public enum Cause {
         /** The branch could not be fetched. */
         UNREACHABLE,
-        /** The commit is invalid. */
+        /** The commit has broken files or exceeds a limit. */
         REFUSED,
         /** The first commit from a location would replace or delete items, and waits for an admin. */
         UNCONFIRMED
     }
 
     /**
-     * Why nothing was published.
+     * Why a commit was not published, or only in part.
      *
      * @param commit null if none was fetched
      * @param reason human-readable

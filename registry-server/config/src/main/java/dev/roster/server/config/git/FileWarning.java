@@ -1,10 +1,14 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.platform.MalformedTextException;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A warning or error about a file of a commit.
@@ -30,6 +34,23 @@ public record FileWarning(String file, int line, int column, String text) {
 
     static FileWarning of(String file, DocumentError flaw) {
         return new FileWarning(file, flaw.line(), flaw.column(), flaw.problem() + "; expected " + flaw.expected());
+    }
+
+    static FileWarning of(String file, MalformedTextException e, String advice) {
+        return new FileWarning(file, Objects.requireNonNullElse(e.line(), 1), Objects.requireNonNullElse(e.column(), 1),
+                e.problem() + ". " + advice);
+    }
+
+    /** Returns one warning for all findings of a kind, so that one file cannot crowd out the others. */
+    static Optional<FileWarning> summary(String file, List<DocumentError> findings) {
+        String more = findings.stream().skip(1).map(one -> "; line " + one.line() + ": " + one.problem())
+                .collect(Collectors.joining());
+        return findings.stream().findFirst()
+                .map(first -> new FileWarning(file, first.line(), first.column(), first.problem() + more));
+    }
+
+    FileWarning after(String prefix) {
+        return new FileWarning(file, line, column, prefix + text);
     }
 
     static List<FileWarning> kept(List<FileWarning> remarks) {

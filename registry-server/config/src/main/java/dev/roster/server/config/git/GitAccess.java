@@ -10,6 +10,7 @@ import dev.roster.server.store.PausingThread;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -57,11 +58,25 @@ public final class GitAccess {
         }
     }
 
+    SecretVault vault() {
+        return vault;
+    }
+
     /** Fetches a branch. The calling thread must hold the namespace's slot. */
     Branch fetch(NamespaceName namespace, GitSource source) {
+        GitCredentials credentials = credentials(namespace, source);
+        return idle(() -> repositories.fetch(namespace, source.settings(), credentials));
+    }
+
+    /** Fetches a tag or commit, if it exists. The calling thread must hold the namespace's slot. */
+    Optional<Branch> fetchRevision(NamespaceName namespace, GitSource source, String label) {
+        GitCredentials credentials = credentials(namespace, source);
+        return idle(() -> repositories.fetchRevision(namespace, source.settings(), credentials, label));
+    }
+
+    private GitCredentials credentials(NamespaceName namespace, GitSource source) {
         try {
-            GitCredentials credentials = GitCredentials.open(vault, namespace, source);
-            return idle(() -> repositories.fetch(namespace, source.settings(), credentials));
+            return GitCredentials.open(vault, namespace, source);
         } catch (SecretException e) {
             throw FailedException.unreachable("The credentials cannot be decrypted: " + e.getMessage(), e);
         }

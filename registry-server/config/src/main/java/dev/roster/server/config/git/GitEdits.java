@@ -18,7 +18,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
-import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -105,14 +104,15 @@ public final class GitEdits implements Upstream {
         }
         List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace));
         EditedFiles files = new EditedFiles(namespace, TrackedFile.all(view, namespace), branch, versions);
-        files.requireSameWhenFetched(new Layout(source.location()));
+        files.requireSameWhenFetched(source.location());
         ReleaseEntry first = versions.getFirst().entry();
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
                 message(versions), first.publishedAt()));
         List<Operation> operations = new ArrayList<>(files.tracking());
-        operations.add(new PutKey(GitKeys.applied(namespace),
-                new AppliedCommit(source.location(), commit, first.publishedAt(), applied.notes()).toValue()));
-        // A new fetch clears the failure of an earlier one, if any.
+        operations.addAll(new AppliedCommit(source.location(), commit, first.publishedAt(),
+                applied.notes().stream().filter(note -> !files.isWritten(note.file())).toList(), false,
+                applied.unavailable()).store(namespace));
+        // A new fetch clears the failure of an earlier one, and updates the items of links to these files.
         operations.add(Fetch.request(namespace));
         return new Pushed(commit::comment, unchanged, operations);
     }

@@ -7,7 +7,6 @@ import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.GitMark;
-import dev.roster.server.config.ItemName;
 import dev.roster.server.config.LargeChanges;
 import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.Cause;
@@ -15,7 +14,6 @@ import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.secret.SecretException;
-import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
@@ -34,6 +32,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.Txn;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,10 +134,15 @@ public final class GitFetcher {
                 Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
                         .filter(one -> one.location().equals(source.location()));
                 Commit head = branch.head();
-                if (applied.isPresent() && applied.get().commit().id().equals(head.id())) {
+                Optional<AppliedCommit> same = applied.filter(one -> one.commit().id().equals(head.id()));
+                if (same.isPresent() && same.get().complete()) {
                     return end(null, "unchanged");
                 }
-                Difference difference = new CommitReader(now, namespace, branch).read(source.location());
+                Difference difference = new CommitReader(now, namespace, source.settings(), branch, access.vault())
+                        .read();
+                if (same.isPresent() && difference.changes().isEmpty() && difference.tracking().isEmpty()) {
+                    return restate(same.get(), difference);
+                }
                 if (applied.isEmpty() && !difference.losses().isEmpty() && !head.id().equals(confirmed)) {
                     return fail(new Failure(Cause.UNCONFIRMED, head,
                             "The commit replaces or deletes " + difference.losses().size()
@@ -146,12 +150,30 @@ public final class GitFetcher {
                             difference.losses()));
                 }
                 publish(head, difference);
+                warn(difference.failure());
                 return Optional.of("published");
             } catch (FailedException e) {
                 return fail(e.failure());
             } catch (OvertakenException e) {
                 return Optional.empty();
             }
+        }
+
+        /** Ends a fetch that has read the applied commit again and found nothing more to publish. */
+        private Optional<String> restate(AppliedCommit known, Difference difference) {
+            AppliedCommit next = applied(known.commit(), known.at(), difference);
+            List<Operation> operations = new ArrayList<>(next.equals(known) ? List.of() : next.store(namespace));
+            operations.add(ended(difference.failure()));
+            if (!propose(unchanged, operations).succeeded()) {
+                return Optional.empty();
+            }
+            warn(difference.failure());
+            return Optional.of(difference.failure() == null ? "unchanged" : "refused");
+        }
+
+        private AppliedCommit applied(Commit head, Instant at, Difference difference) {
+            return new AppliedCommit(source.location(), head, at, difference.notes(), difference.failure() == null,
+                    difference.unavailable());
         }
 
         private ReadView requireUnchanged(ReadView now) {
@@ -168,10 +190,6 @@ public final class GitFetcher {
                 if (!AuditContext.during(act, () -> commit(head, difference))) {
                     throw new OvertakenException();
                 }
-            } catch (MisplacedSecretException e) {
-                String path = difference.paths().getOrDefault(new ItemName(e.place().item()), e.place().item());
-                throw FailedException.refused(head, "A secret cannot be encrypted",
-                        List.of(FileWarning.of(path, e.flaw())));
             } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
                 throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
             }
@@ -180,9 +198,8 @@ public final class GitFetcher {
 
         private boolean commit(Commit head, Difference difference) {
             List<Operation> further = new ArrayList<>(difference.tracking());
-            further.add(new PutKey(GitKeys.applied(namespace),
-                    new AppliedCommit(source.location(), head, clock.instant(), difference.notes()).toValue()));
-            further.add(ended(null));
+            further.addAll(applied(head, clock.instant(), difference).store(namespace));
+            further.add(ended(difference.failure()));
             if (difference.changes().isEmpty()) {
                 return propose(unchanged, further).succeeded();
             }
@@ -203,11 +220,15 @@ public final class GitFetcher {
 
         private Optional<String> fail(Failure failure) {
             Optional<String> outcome = end(failure, failure.cause().name().toLowerCase(Locale.ROOT));
-            if (outcome.isPresent() && !failure.equals(lastFailure)) {
-                log.warn("Namespace {} keeps its items and does not get those of {}: {}", namespace,
-                        source.location().url(), failure.reason());
-            }
+            outcome.ifPresent(_ -> warn(failure));
             return outcome;
+        }
+
+        private void warn(@Nullable Failure failure) {
+            if (failure != null && !failure.equals(lastFailure)) {
+                log.warn("Namespace {} is not in sync with {}: {}", namespace, source.location().url(),
+                        failure.reason());
+            }
         }
 
         private Optional<String> end(@Nullable Failure failure, String outcome) {

@@ -19,6 +19,14 @@ final class GitKeys {
         return Key.of("config/git/applied/" + namespace);
     }
 
+    static Key options(NamespaceName namespace) {
+        return Key.of("config/git/options/" + namespace);
+    }
+
+    static Key outcome(NamespaceName namespace) {
+        return Key.of("config/git/outcome/" + namespace);
+    }
+
     static Key fetch(NamespaceName namespace) {
         return Key.of("config/git/fetch/" + namespace);
     }

@@ -39,9 +39,11 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
      * @param hostKeys fingerprints of the accepted SSH host keys; {@code known_hosts} lines are converted to
      *     fingerprints
      * @param pollInterval from one fetch to the next when no webhook calls
+     * @param allOrNothing whether any broken file rejects its whole commit
+     * @param tagsAndCommits whether Config clients may name any tag or commit as their label
      */
     public record Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
-            Edits edits) {
+            Edits edits, boolean allOrNothing, boolean tagsAndCommits) {
         private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
         private static final Duration MAX_INTERVAL = Duration.ofDays(1);
         private static final int MAX_HOST_KEYS = 16;
@@ -62,6 +64,12 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
             hostKeys = hostKeys.stream().map(Settings::fingerprint).distinct().toList();
         }
 
+        /** The settings of a source that has no stored options. */
+        public Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
+                Edits edits) {
+            this(location, username, hostKeys, pollInterval, edits, true, false);
+        }
+
         private static String fingerprint(String key) {
             if (FINGERPRINT.matcher(key).matches()) {
                 return key;
@@ -77,7 +85,9 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
     }
 
     static Optional<GitSource> find(ReadView view, NamespaceName namespace) {
-        return view.find(GitMark.of(namespace)).map(stored -> read(stored.value()));
+        return view.find(GitMark.of(namespace)).map(stored -> read(stored.value()))
+                .map(source -> view.find(GitKeys.options(namespace)).map(options -> source.withOptions(options.value()))
+                        .orElse(source));
     }
 
     static GitSource get(ReadView view, NamespaceName namespace) {
@@ -97,6 +107,23 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
                 .duration(settings.pollInterval).choice(settings.edits).text(publicKey).flag(hasPassword)
                 .flag(hasWebhook)
                 .text(sealed).number(number).toValue();
+    }
+
+    Value optionsValue() {
+        return location().writeRest(new ValueWriter(VERSION).number(number).text(location().url()))
+                .flag(settings.allOrNothing).flag(settings.tagsAndCommits).toValue();
+    }
+
+    /** Ignores the options if an older release has set the source since they were stored. */
+    GitSource withOptions(Value options) {
+        ValueReader reader = new ValueReader(options, VERSION);
+        if (reader.number("number") != number || !reader.text("url").equals(location().url())) {
+            return this;
+        }
+        Settings all = new Settings(location().withRest(reader), settings.username, settings.hostKeys,
+                settings.pollInterval, settings.edits, reader.flag("allOrNothing"), reader.flag("tagsAndCommits"));
+        reader.end();
+        return new GitSource(all, publicKey, hasPassword, hasWebhook, sealed, number);
     }
 
     static GitSource read(Value value) {

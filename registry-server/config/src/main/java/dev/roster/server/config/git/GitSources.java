@@ -81,6 +81,13 @@ public final class GitSources {
                 fetch == null || fetch.isOutdated(view, namespace)));
     }
 
+    /** Returns the current value of the setting that an update keeps unless it names it; false without a source. */
+    public boolean isAllOrNothing(Caller caller, NamespaceName namespace) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        return GitSource.find(Outcome.await(store.linearizableView()), namespace)
+                .filter(source -> source.settings().allOrNothing()).isPresent();
+    }
+
     private static AppliedCommit bare(AppliedCommit applied) {
         return new AppliedCommit(applied.location(), bare(applied.commit()), applied.at(), List.of());
     }
@@ -126,7 +133,8 @@ public final class GitSources {
             AuditContext.note("repository of " + namespace, describe(before), describe(next));
             compares.addAll(sealed.compares());
             compares.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
-            return Txn.when(compares, new PutKey(GitMark.of(namespace), next.toValue()), Fetch.request(namespace));
+            return Txn.when(compares, new PutKey(GitMark.of(namespace), next.toValue()),
+                    new PutKey(GitKeys.options(namespace), next.optionsValue()), Fetch.request(namespace));
         });
     }
 
@@ -182,7 +190,8 @@ public final class GitSources {
             AuditContext.note("repository of " + namespace, describe(GitSource.get(view, namespace)), describe(null));
             return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),
                     new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
-                    new DeleteKeys(GitKeys.request(namespace)),
+                    new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitKeys.options(namespace)),
+                    new DeleteKeys(GitKeys.outcome(namespace)),
                     new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
         });
     }
@@ -199,6 +208,7 @@ public final class GitSources {
         return source == null
                 ? "none"
                 : "%s, branch %s, folder /%s, edits %s".formatted(source.location().url(), source.location().branch(),
-                        source.location().folder(), source.settings().edits().name().toLowerCase(Locale.ROOT));
+                        source.location().folder(), source.settings().edits().name().toLowerCase(Locale.ROOT))
+                        + (source.settings().tagsAndCommits() ? ", tags and commits as labels" : "");
     }
 }

@@ -3,7 +3,9 @@ package dev.roster.server.config.git;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.config.GitRevisions;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,8 @@ import java.util.Optional;
 public final class GitTree {
     /** Longest path of a file; in UTF-8 it fits a key. */
     static final int MAX_PATH_CHARACTERS = 512;
+    /** Upper case sorts first, so few keys need to be looked at. */
+    private static final int MAX_SAME_STEM = 32;
 
     private final ReadView view;
     private final NamespaceName namespace;
@@ -68,23 +72,36 @@ public final class GitTree {
         return applied.commit().id();
     }
 
+    /** Returns the store revision at which the files last changed. One commit may be published in several steps. */
+    public long revision() {
+        return view.find(GitKeys.applied(namespace)).orElseThrow().modified().value();
+    }
+
     /** Returns the search paths as they were written. The top is always searched, and is not among them. */
     public List<String> searchPaths() {
         return applied.location().searchPaths();
     }
 
-    /** Returns the folders that hold a file, sorted; the top is the empty one. It looks at every file. */
-    public List<String> folders() {
-        return view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys().stream()
-                .map(file -> GitKeys.path(file.key()))
-                .map(path -> path.substring(0, Math.max(0, path.lastIndexOf('/')))).distinct().sorted().toList();
+    /** Returns the paths of broken files that have no good version. */
+    public List<String> unavailable() {
+        return applied.unavailable();
     }
 
-    /** Returns the item that holds a file, empty if there is no such file. */
+    /** Returns the paths of the published files. */
+    public List<String> paths() {
+        return view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys().stream()
+                .map(file -> GitKeys.path(file.key())).toList();
+    }
+
+    /** Returns the item that holds a file, empty if there is no such file. {@code a.yml} also finds {@code a.YML}. */
     public Optional<ItemKey> item(String path) {
-        return path.length() > MAX_PATH_CHARACTERS
-                ? Optional.empty()
-                : view.find(GitKeys.file(namespace, path))
-                        .map(file -> new ItemKey(namespace, TrackedFile.read(file.value()).item()));
+        if (path.length() > MAX_PATH_CHARACTERS) {
+            return Optional.empty();
+        }
+        KeyRange sameStem = KeyRange.prefix(GitKeys.file(namespace, path.substring(0, path.lastIndexOf('.') + 1)));
+        return view.find(GitKeys.file(namespace, path))
+                .or(() -> view.read(sameStem, MAX_SAME_STEM).keys().stream()
+                        .filter(file -> GitRevisions.lookupPath(GitKeys.path(file.key())).equals(path)).findFirst())
+                .map(file -> new ItemKey(namespace, TrackedFile.read(file.value()).item()));
     }
 }

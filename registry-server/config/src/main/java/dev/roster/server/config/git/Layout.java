@@ -3,6 +3,7 @@ package dev.roster.server.config.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.roster.server.argument.NameForm;
+import dev.roster.server.config.GitRevisions;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.DocumentFile;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,16 +27,19 @@ import org.jspecify.annotations.Nullable;
  * precedence decides. All other files are named by their path, with dots for slashes.
  */
 final class Layout {
+    static final String SHARED = "application";
+
     /** Extensions of documents, highest precedence first. */
     private static final List<String> EXTENSIONS = List.of("properties", "yml", "yaml");
     private static final NameForm ITEM_NAME = NameForm.of("._-", 128);
     private static final int MAX_READABLE_CHARACTERS = 100;
     private static final int HASH_CHARACTERS = 8;
     private static final Comparator<Claim> PREFERRED = Comparator.comparingInt((Claim claim) -> -claim.searchPath)
-            .thenComparing(Claim::isShared).thenComparingInt(Claim::extension).thenComparing(Claim::path);
+            .thenComparing(Claim::isShared).thenComparingInt(Claim::extension)
+            .thenComparing(claim -> !claim.path.equals(GitRevisions.lookupPath(claim.path))).thenComparing(Claim::path);
 
     private final List<SearchPaths> searchPaths;
-    private final String branch;
+    private final String label;
 
     /**
      * The item that a file maps to.
@@ -43,6 +48,11 @@ final class Layout {
      * @param wanted the name that it claims as a document, null if it is not one
      */
     record Slot(ItemName item, DocumentFormat format, @Nullable String wanted) {
+        /** Returns whether Spring can load the file, as a document or by an import. */
+        boolean hasProperties() {
+            return format == DocumentFormat.YAML || format == DocumentFormat.PROPERTIES;
+        }
+
         boolean isDocument() {
             return wanted != null;
         }
@@ -52,8 +62,12 @@ final class Layout {
     private record Claim(String path, String name, int searchPath, boolean isShared, int extension) {}
 
     Layout(GitLocation location) {
+        this(location, location.branch());
+    }
+
+    Layout(GitLocation location, String label) {
         this.searchPaths = location.searchPaths().stream().map(SearchPaths::of).toList();
-        this.branch = location.branch();
+        this.label = label;
     }
 
     /** Maps each path to its item. The result depends only on the set of paths, not on their order. */
@@ -73,20 +87,35 @@ final class Layout {
         return slots;
     }
 
+    /** Returns whether every application reads the document of this name. */
+    static boolean isShared(String name) {
+        return name.equals(SHARED) || name.startsWith(SHARED + "-");
+    }
+
+    /** Returns the application whose folder a file is in; the shortest name if search paths disagree. */
+    Optional<String> application(String path) {
+        int slash = path.lastIndexOf('/');
+        String stem = path.substring(slash + 1).replaceFirst("\\.[^.]*$", "");
+        return slash < 0
+                ? Optional.empty()
+                : searchPaths.stream().flatMap(one -> one.application(path.substring(0, slash), stem, label).stream())
+                        .min(Comparator.comparingInt(String::length));
+    }
+
     private Optional<Claim> claim(String path) {
         int slash = path.lastIndexOf('/');
         int dot = path.lastIndexOf('.');
-        int extension = EXTENSIONS.indexOf(path.substring(dot + 1));
+        int extension = EXTENSIONS.indexOf(path.substring(dot + 1).toLowerCase(Locale.ROOT));
         if (dot <= slash || extension < 0) {
             return Optional.empty();
         }
         String stem = path.substring(slash + 1, dot);
-        boolean isShared = stem.equals("application") || stem.startsWith("application-");
+        boolean isShared = isShared(stem);
         if (slash < 0) {
             return Optional.of(new Claim(path, stem, -1, isShared, extension));
         }
         for (int i = searchPaths.size() - 1; i >= 0; i--) {
-            Optional<String> name = searchPaths.get(i).itemName(path.substring(0, slash), stem, branch);
+            Optional<String> name = searchPaths.get(i).itemName(path.substring(0, slash), stem, label);
             if (name.isPresent()) {
                 return Optional.of(new Claim(path, name.get(), i, isShared, extension));
             }

@@ -26,6 +26,10 @@ public interface Repositories {
     /** Fetches the last commit of a branch, within a bounded time. */
     Branch fetch(NamespaceName namespace, Settings settings, GitCredentials credentials);
 
+    /** Fetches a tag, or a commit by its full id, for reading only. Empty if the repository has none. */
+    Optional<Branch> fetchRevision(NamespaceName namespace, Settings settings, GitCredentials credentials,
+            String label);
+
     /** Returns the namespaces that have a clone on disk. */
     Set<NamespaceName> cached();
 
@@ -36,7 +40,7 @@ public interface Repositories {
     interface Branch extends AutoCloseable {
         Commit head();
 
-        /** Lists up to {@code limit} files that are not hidden; none if the folder does not exist. */
+        /** Lists up to {@code limit} files that are neither hidden nor filtered out; none if the folder does not exist. */
         List<Entry> files(int limit);
 
         /** Returns the content of a regular file, empty if it exceeds {@code maxBytes}. */
@@ -60,7 +64,8 @@ public interface Repositories {
     /**
      * A file of a commit.
      *
-     * @param isPlain false for a symbolic link and for a submodule
+     * @param isPlain false for a submodule and for a symbolic link that cannot be followed
+     * @param isLinked whether its path leads through a symbolic link
      */
-    record Entry(String path, String blob, boolean isPlain) {}
+    record Entry(String path, String blob, boolean isPlain, boolean isLinked) {}
 }

@@ -105,6 +105,12 @@ public final class FileSearch {
         this.profiles = profiles;
     }
 
+    /** Normalizes a search path: no slash at either end, no {@code .}, and {@code ..} only if it leaves the root. */
+    public static String folder(String searchPath) {
+        String relative = searchPath.strip().replaceAll("/+", "/").replaceAll("^/|/$", "");
+        return StringUtils.cleanPath(relative);
+    }
+
     /** Returns a predicate that matches folders against a wildcard search path. No leading or trailing slashes. */
     public static Predicate<String> matcher(String searchPath) {
         AntPathMatcher matcher = new AntPathMatcher();

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
 
 /**
  * One document of a text, as loaded by Spring Boot.
@@ -41,6 +43,14 @@ public record SpringDocument(Map<String, DocumentProperty> properties, Map<Strin
     /** Returns the first property that may affect activation, or else the first property. */
     public DocumentProperty condition() {
         return property(telling.isEmpty() ? names.getFirst().written() : telling.getFirst());
+    }
+
+    /** Returns the paths that this document imports, given the path of its own file. */
+    public Stream<String> imports(String path) {
+        return telling.stream().filter(name -> name.startsWith("spring.config.import"))
+                .flatMap(name -> Stream.of(property(name).value().split("[,;]", -1)))
+                .map(location -> FileSearch
+                        .folder(StringUtils.applyRelativePath(path, location.strip().replaceFirst("^optional:", ""))));
     }
 
     /** Returns a property, which must exist. */

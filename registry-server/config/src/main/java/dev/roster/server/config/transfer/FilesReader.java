@@ -1,7 +1,9 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.transfer.DocumentFile.Found;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a folder of documents, such as a Git working tree that Spring Cloud Config serves ({@code application.yml},
  * {@code orders-production.yml}, folders by application; see its reference, "Git Backend"). Hidden files and folders,
- * such as {@code .git}, and files without an extension of a document are ignored.
+ * such as {@code .git}, and documentation are ignored. Other text files are resources, named by their path.
  */
 final class FilesReader implements SourceReader {
     private static final String SHARED = "application";
@@ -24,25 +26,72 @@ final class FilesReader implements SourceReader {
 
     @Override
     public void read(List<ArchiveEntry> entries, SourceOptions options, Findings findings) {
+        List<ArchiveEntry> resources = new ArrayList<>();
         for (ArchiveEntry entry : entries) {
             DocumentFile file = DocumentFile.of(entry.name()).orElse(null);
-            if (entry.isHidden() || file == null) {
+            if (entry.isHidden() || (file == null && UnrelatedFiles.isDocumentation(entry.path()))) {
                 findings.ignore(entry.place(), entry.isHidden() ? "hidden" : "no extension of a document");
-                continue;
+            } else if (file == null || !addDocument(entry, file, options, findings)) {
+                resources.add(entry);
             }
-            Place place = place(entry.folder(), file.stem(), options);
-            if (place.name == null) {
-                findings.ignore(entry.place(), place.takenFor);
-                continue;
-            }
-            findings.addFile(entry, options.keepExtensions()
-                    ? place.name + entry.name().substring(file.stem().length())
-                    : place.name, text -> document(file.format(), text, place.takenFor));
         }
+        // Last, so that a resource never takes the name of a document.
+        resources.forEach(entry -> addResource(entry, options, findings));
+    }
+
+    /** Adds or ignores a file; returns false if it is a resource instead. */
+    private static boolean addDocument(ArchiveEntry entry, DocumentFile file, SourceOptions options,
+            Findings findings) {
+        Place place = place(entry.folder(), file.stem(), options);
+        if (place.name != null) {
+            findings.addFile(entry,
+                    options.keepExtensions() ? place.name + entry.name().substring(file.stem().length()) : place.name,
+                    text -> isUnrelated(entry, file, text)
+                            ? new Found(DocumentFormat.TEXT, text, "plain text, since it is no Spring configuration")
+                            : document(file.format(), text, place.takenFor));
+            return true;
+        }
+        boolean hasProperties = file.format() == DocumentFormat.YAML || file.format() == DocumentFormat.PROPERTIES;
+        if (hasProperties) {
+            findings.ignore(entry.place(), place.takenFor);
+        }
+        return hasProperties;
+    }
+
+    private static boolean isUnrelated(ArchiveEntry entry, DocumentFile file, String text) {
+        return file.format() == DocumentFormat.YAML && !isOf(SHARED, file.stem())
+                && (UnrelatedFiles.isOfAnotherTool(entry.path(), text) || UnrelatedFiles.isList(text))
+                && file.format().check(text).isPresent();
+    }
+
+    /** A resource on a search path is named so that Config clients find it as they did there. */
+    private static void addResource(ArchiveEntry entry, SourceOptions options, Findings findings) {
+        String label = options.label();
+        SearchPaths paths = options.searchPaths();
+        SearchPaths.Place found = paths == null || entry.folder().isEmpty()
+                ? null
+                : paths.find(entry.folder(), SHARED, label).orElse(null);
+        if (found == null) {
+            boolean inLabel = label != null && entry.path().startsWith(label + "/");
+            findings.addResource(entry, entry.path().substring(inLabel ? (label + "/").length() : 0).replace('/', '.'));
+        } else if (found.label() != null && !found.label().equals(label)) {
+            findings.ignore(entry.place(), "of the label " + found.label());
+        } else {
+            int dot = entry.name().contains(".") ? entry.name().lastIndexOf('.') : entry.name().length();
+            findings.addResource(entry, (found.application() == null ? "" : found.application() + ".")
+                    + withProfile(entry.name().substring(0, dot), found.profile()) + entry.name().substring(dot));
+        }
+    }
+
+    private static String withProfile(String name, @Nullable String profile) {
+        return profile == null || name.endsWith("-" + profile) ? name : name + "-" + profile;
     }
 
     /** The Apollo portal exports a single namespace as an item list in a file that is named like a document. */
     private static Found document(DocumentFormat format, String text, String takenFor) {
+        if (LfsPointer.matches(text)) {
+            throw new MalformedEntryException(ImportError.of(LfsPointer.PROBLEM, "the file itself: run git lfs pull"));
+        }
         return ApolloItems.isList(format, text)
                 ? new Found(format, ApolloItems.document(format, text),
                         takenFor + ", in the form in which Apollo exports a namespace")
@@ -78,7 +127,7 @@ final class FilesReader implements SourceReader {
 
     /** As in Spring Cloud Config, an application reads files with its own name and those named "application". */
     private static Place onSearchPath(String folder, String stem, SearchPaths paths, @Nullable String label) {
-        SearchPaths.Place found = paths.find(folder).orElse(null);
+        SearchPaths.Place found = paths.find(folder, stem, label).orElse(null);
         if (found == null) {
             return new Place(null, "on none of the search paths");
         }
@@ -94,7 +143,7 @@ final class FilesReader implements SourceReader {
                 return new Place(null, "read by nobody: in the folder of " + application + ", but called otherwise");
             }
         }
-        return new Place(found.profile() == null ? name : name + "-" + found.profile(),
+        return new Place(withProfile(name, found.profile()),
                 "file" + (application == null ? "" : " of the application " + application)
                         + (found.profile() == null ? "" : " for the profile " + found.profile()));
     }

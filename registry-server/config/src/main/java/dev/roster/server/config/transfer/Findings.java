@@ -5,6 +5,9 @@ import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.LfsPointer;
+import dev.roster.server.config.secret.DocumentSecrets;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import dev.roster.server.config.transfer.ImportPlan.Candidate;
@@ -15,6 +18,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -65,7 +69,7 @@ final class Findings {
                     ? new DecodedText(found.content(), charset).declaringUtf8().text()
                     : found.content();
             Candidate candidate = new Candidate(entry, new ItemName(name),
-                    new Publication(found.format(), content, comment), found.details(),
+                    new Publication(found.format(), content, comment, false), found.details(),
                     charset == null ? null : charset.name(), found.takenFor(), found.specific());
             Candidate other = candidates.putIfAbsent(candidate.name(), candidate);
             if (other != null) {
@@ -84,6 +88,39 @@ final class Findings {
             addFlaw(entry, name, ImportError.of("has " + (e.field().equals("item") ? "the name " : "") + e.value(),
                     e.expected()));
         }
+    }
+
+    /** Adds a file as plain text. It never fails the import: one that cannot be an item is ignored with the reason. */
+    void addResource(ArchiveEntry entry, String name) {
+        try {
+            if (has(new ItemName(name))) {
+                ignore(entry.place(), "another file is the item " + name);
+                return;
+            }
+            DecodedText text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, encoding);
+            whyNoResource(text.text()).ifPresentOrElse(reason -> ignore(entry.place(), reason), () -> add(entry.place(),
+                    name, text.charset(), new Found(DocumentFormat.TEXT, text.text(), "plain text resource")));
+        } catch (InvalidArgumentException e) {
+            ignore(entry.place(), "its path is no item name: expected " + e.expected());
+        } catch (MalformedEntryException e) {
+            ignore(entry.place(), e.flaw().problem());
+        }
+    }
+
+    private static Optional<String> whyNoResource(String text) {
+        if (text.indexOf('\0') >= 0) {
+            return Optional.of("is binary");
+        }
+        if (LfsPointer.matches(text)) {
+            return Optional.of(LfsPointer.PROBLEM);
+        }
+        if (text.contains("PRIVATE KEY-----")) {
+            return Optional.of("has a private key: publish it as a secret");
+        }
+        return text.contains(SecretText.MASK) || SecretText.hasToken(text)
+                || DocumentSecrets.masked(DocumentFormat.TEXT, text).isEmpty()
+                        ? Optional.of("has the mark of a secret that cannot be encrypted")
+                        : Optional.empty();
     }
 
     /** Adds an entry that cannot be imported. */

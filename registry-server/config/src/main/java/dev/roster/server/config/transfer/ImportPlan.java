@@ -70,8 +70,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
 
         /** Describes how the entry was interpreted, followed by its lint warnings. */
         private String takenFor() {
-            List<DocumentError> hints = LintWarnings.of(candidate.publication().format(),
-                    candidate.publication().content());
+            Publication document = candidate.publication();
+            List<DocumentError> hints = new ArrayList<>(document.duplicateKeys());
+            hints.addAll(LintWarnings.of(document.format(), document.content()));
             return candidate.takenFor() + hints.stream()
                     .map(hint -> "; line " + hint.line() + ", column " + hint.column() + ": " + hint.problem())
                     .collect(Collectors.joining());

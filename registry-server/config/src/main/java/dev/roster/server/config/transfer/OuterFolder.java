@@ -51,7 +51,8 @@ final class OuterFolder {
     private static boolean isAround(String folder, List<ArchiveEntry> entries, List<ArchiveEntry> inside,
             SourceOptions options) {
         SearchPaths paths = options.searchPaths();
-        if (paths != null && entries.stream().anyMatch(entry -> paths.find(entry.folder()).isPresent())) {
+        if (paths != null && entries.stream()
+                .anyMatch(entry -> paths.find(entry.folder(), SHARED, options.label()).isPresent())) {
             return false;
         }
         List<ArchiveEntry> documents = inside.stream()

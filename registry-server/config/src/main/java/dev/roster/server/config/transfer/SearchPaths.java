@@ -1,13 +1,16 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import java.util.ArrayList;
-import java.util.Arrays;
+import dev.roster.server.config.spring.FileSearch;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +20,25 @@ import org.jspecify.annotations.Nullable;
  * spring-cloud/spring-cloud-config.
  */
 public final class SearchPaths {
-    private static final int MAX_CHARACTERS = 512;
+    public static final int MAX_CHARACTERS = 512;
 
-    /** At most one placeholder or wildcard per segment, to avoid excessive backtracking. */
-    private static final Pattern NAME = Pattern
-            .compile("([A-Za-z0-9._-]*)(\\{application}|\\{profile}|\\{label}|\\*)?([A-Za-z0-9._-]*)");
+    /** Bounds the backtracking of one match. Real folders take a few hundred steps. */
+    private static final int MAX_STEPS = 100_000;
+    private static final Pattern TOKEN = Pattern
+            .compile("\\{(application|profile|label)}|\\*+|\\?|[^{}*?:\\\\\\p{Cntrl}]+");
 
-    private final List<Pattern> paths;
+    private final List<Folders> paths;
     private final boolean needLabel;
 
-    private SearchPaths(List<Pattern> paths, boolean needLabel) {
+    /**
+     * One search path. Both patterns match a folder with a trailing slash, a file's stem and a label, one per line.
+     *
+     * @param exact matches only if the placeholders fit the stem and the label
+     * @param any matches by the folder alone
+     */
+    private record Folders(Pattern exact, Pattern any) {}
+
+    private SearchPaths(List<Folders> paths, boolean needLabel) {
         this.paths = paths;
         this.needLabel = needLabel;
     }
@@ -45,36 +57,55 @@ public final class SearchPaths {
         if (text.length() > MAX_CHARACTERS) {
             throw refused(text);
         }
-        List<Pattern> paths = new ArrayList<>();
-        for (String path : text.split(",", -1)) {
-            String trimmed = path.strip();
-            String folders = trimmed.endsWith("/") ? trimmed.substring(0, trimmed.length() - 1) : trimmed;
-            try {
-                paths.add(Pattern.compile(String.join("/",
-                        Arrays.stream(folders.split("/", -1)).map(name -> pattern(name, text)).toList())));
-            } catch (PatternSyntaxException e) {
-                // A placeholder is there twice.
-                throw refused(text);
-            }
-        }
-        return new SearchPaths(paths, text.contains("{label}"));
+        return new SearchPaths(Stream.of(text.split(",", -1)).map(SearchPaths::compile).toList(),
+                text.contains("{label}"));
     }
 
-    private static String pattern(String name, String text) {
-        Matcher matcher = NAME.matcher(name);
-        if (name.isEmpty() || name.equals(".") || name.equals("..") || !matcher.matches()) {
-            throw refused(text);
+    private static Folders compile(String written) {
+        String path = FileSearch.folder(written);
+        if (written.isBlank() || (path + "/").startsWith("../")) {
+            throw refused(written);
         }
-        String open = matcher.group(2);
-        String inside = open == null
-                ? ""
-                : open.equals("*") ? "[^/]*" : "(?<" + open.substring(1, open.length() - 1) + ">[^/]+)";
-        return Pattern.quote(matcher.group(1)) + inside + Pattern.quote(matcher.group(3));
+        Set<String> groups = new HashSet<>();
+        StringBuilder folder = new StringBuilder();
+        for (String name : path.split("/", -1)) {
+            folder.append(name.equals("**") ? "(?:.*/)?" : pattern(name, groups, written) + "/");
+        }
+        String stem = groups.contains("application") ? "(?:application|\\k<application>)(?:-.*)?" : ".*";
+        String label = groups.contains("label") ? "\\k<label>" : ".*";
+        // The label that is asked for may have slashes.
+        return new Folders(
+                Pattern.compile(folder.toString().replace("(?<label>[^/]", "(?<label>.") + "\n" + stem + "\n" + label),
+                Pattern.compile(folder + "\n.*\n.*"));
+    }
+
+    private static String pattern(String name, Set<String> groups, String written) {
+        StringBuilder pattern = new StringBuilder();
+        Matcher token = TOKEN.matcher(name);
+        for (int at = 0; at < name.length(); at = token.end()) {
+            if (!token.region(at, name.length()).lookingAt()) {
+                throw refused(written);
+            }
+            String group = token.group(1);
+            pattern.append(switch (name.charAt(at)) {
+                case '{' -> groups.add(group) ? "(?<" + group + ">[^/]+)" : "\\k<" + group + ">";
+                case '*' -> "[^/]*?";
+                case '?' -> "[^/]";
+                default -> Pattern.quote(token.group());
+            });
+        }
+        return pattern.toString();
     }
 
     private static InvalidArgumentException refused(String text) {
-        return new InvalidArgumentException("searchPaths", text, "folders parted by commas, with one of {application},"
-                + " {profile}, {label} and * in a name at most, such as {application}/{profile}");
+        return new InvalidArgumentException("searchPaths", text,
+                "comma-separated folders inside the repository, with {application}, {profile}, {label}, *, ** and ?,"
+                        + " of at most " + MAX_CHARACTERS + " characters");
+    }
+
+    /** Returns the application whose folder a file is in, if any. */
+    public Optional<String> application(String folder, String stem, String label) {
+        return find(folder, stem, label).map(Place::application);
     }
 
     /** Returns the item name for a file stem in a folder, as in an import; empty if no application reads it. */
@@ -87,13 +118,56 @@ public final class SearchPaths {
         return needLabel;
     }
 
-    /** Matches a folder against the search paths; empty if none matches. */
-    Optional<Place> find(String folder) {
-        return paths.stream().map(path -> path.matcher(folder)).filter(Matcher::matches).findFirst()
+    /** Matches a folder against the search paths. Of several readings, prefers one that fits stem and label. */
+    Optional<Place> find(String folder, String stem, @Nullable String label) {
+        String subject = folder + "/\n" + stem + "\n" + Objects.requireNonNullElse(label, "");
+        return Stream.concat(paths.stream().map(Folders::exact), paths.stream().map(Folders::any))
+                .map(path -> path.matcher(new BoundedText(subject))).filter(SearchPaths::matches).findFirst()
                 .map(found -> new Place(group(found, "application"), group(found, "profile"), group(found, "label")));
     }
 
     private static @Nullable String group(Matcher found, String name) {
         return found.namedGroups().containsKey(name) ? found.group(name) : null;
+    }
+
+    private static boolean matches(Matcher matcher) {
+        try {
+            return matcher.matches();
+        } catch (CancellationException e) {
+            return false;
+        }
+    }
+
+    /** Cancels a match after {@link #MAX_STEPS}. */
+    private static final class BoundedText implements CharSequence {
+        private final String text;
+        private int steps;
+
+        BoundedText(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (++steps > MAX_STEPS) {
+                throw new CancellationException();
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.substring(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 }

@@ -191,7 +191,7 @@ class ConfigEnvironmentsTest {
         EnvironmentQuery query = new EnvironmentQuery(List.of("orders"), List.of("dev", "eu"), List.of(""));
 
         assertThat(SearchFolders.of(List.of("team-*", "/{label}/{application}/{profile}/"),
-                () -> List.of("", "team-a", "team-a/old", "team-b"), query, "main"))
+                () -> List.of("a.yml", "team-a/a.yml", "team-a/old/a.yml", "team-b/a.yml"), query, "main"))
                 .containsExactly("", "team-a/", "team-b/", "main/orders/dev/", "main/orders/eu/");
     }
 

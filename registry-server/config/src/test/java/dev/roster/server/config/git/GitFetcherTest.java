@@ -42,7 +42,7 @@ class GitFetcherTest extends GitFixture {
                         tuple(local.revision(), "Tune the shop (commit " + host.head() + ")", "orders-team (git)"));
         assertThat(last("same").version()).isOne();
         GitTree tree = GitTree.find(local.store.view(), HERE).orElseThrow();
-        assertThat(tree.folders()).containsExactly("", "mail");
+        assertThat(tree.paths()).containsExactly("mail/application-dev.properties", "orders.yml", "same.yml");
         assertThat(tree.item("stock.yml")).isEmpty();
         assertThat(tree.item("mail/application-dev.properties")).contains(item("mail-dev"));
     }
@@ -52,7 +52,7 @@ class GitFetcherTest extends GitFixture {
         String good = follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
 
         Failure failure = push(
-                Map.of("orders.yml", "a: 2", "stock.yml", "a: 1\nb: c: d\n", "mail.yml", GitHost.LINK + "orders.yml"));
+                Map.of("orders.yml", "a: 2", "stock.yml", "a: 1\nb: c: d\n", "mail.yml", GitHost.LINK + "missing.yml"));
 
         assertThat(failure.faults()).extracting(FileWarning::file, FileWarning::line).containsExactly(
                 tuple("mail.yml", 0),
@@ -75,6 +75,7 @@ class GitFetcherTest extends GitFixture {
         assertThat(items()).containsOnlyKeys("orders", "orders.yml", "nginx.conf", "chart.templates.pod.yaml")
                 .containsEntry("orders", "a=é");
         assertThat(standing().applied().notes()).extracting(FileWarning::file).containsExactly("logo.png",
+                "orders.properties",
                 "orders.yml");
 
         push(Map.of("orders.properties", GitHost.DELETED));

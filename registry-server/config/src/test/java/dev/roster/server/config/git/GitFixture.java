@@ -27,6 +27,7 @@ import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.SecretsRight;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Value;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A store, a repository, and members that share both and have clones of their own. */
 abstract class GitFixture {
     static final Caller ADMIN = Callers.of(Role.ADMIN);
+    static final Caller WITH_SECRETS = new Caller("orders", ADMIN.rights(), Caller.Means.TOKEN, "127.0.0.1", null,
+            SecretsRight.EVERYWHERE, 0);
     static final NamespaceName HERE = NamespaceName.DEFAULT;
     static final GitCredentials.Update KEPT = new GitCredentials.Update(null, null, null);
     static final List<String> OWN_URLS = List.of("http://127.0.0.1:", "https://127.0.0.1:", "ssh://git@127.0.0.1:");

@@ -79,6 +79,36 @@ class GitFormsTest {
                 value -> GitCredentials.read(value.utf8()), "QVFGd0FXc0Jkdz09");
     }
 
+    @Test
+    void storesWhatOlderReleasesCannotReadInRecordsOfItsOwn() {
+        GitLocation location = new GitLocation("git@host:c", "main", "", List.of("./a", "**"),
+                new FileFilter(List.of("i"), List.of("e")));
+        GitSource source = new GitSource(
+                new Settings(location, "", List.of(), Duration.ofMinutes(1), Edits.REFUSE, false, true), "", false,
+                false, "", 3);
+        AppliedCommit applied = new AppliedCommit(location, new Commit("9f", "", ""), Instant.EPOCH, List.of(), true,
+                List.of("a.yml"));
+        GitSource older = GitSource.read(source.toValue());
+        AppliedCommit olderApplied = AppliedCommit.read(applied.toValue());
+
+        assertStored(source, GitSource::optionsValue, older::withOptions, "AQYKZ2l0QGhvc3Q6YwIDLi9hAioqAQFpAQFlAAE=");
+        assertStored(applied, AppliedCommit::outcomeValue, olderApplied::withOutcome,
+                "AQI5ZgAAAgMuL2ECKioBAWkBAWUBAQVhLnltbA==");
+        assertThat(older.location().searchPaths()).containsExactly("a");
+        assertThat(older.settings().allOrNothing()).isTrue();
+        assertThat(olderApplied.location()).as("an older leader asks before it deletes").isNotEqualTo(older.location());
+        GitSource setByOlder = new GitSource(older.settings(), "", false, false, "", 4);
+        assertThat(setByOlder.withOptions(source.optionsValue())).isEqualTo(setByOlder);
+    }
+
+    @Test
+    void givesUpOnAFolderThatMakesASearchPathBacktrack() {
+        String path = "a".repeat(400) + "/orders.yml";
+        Layout layout = new Layout(new GitLocation("git@host:c", "main", "", List.of("*a*a*a*a*a*a*b")));
+
+        assertThat(layout.of(List.of(path)).get(path).isDocument()).isFalse();
+    }
+
     private static <T> void assertStored(T record, Function<T, Value> write, Function<Value, T> read, String golden) {
         Value stored = Value.of(Base64.getDecoder().decode(golden));
         assertThat(write.apply(record)).isEqualTo(stored);

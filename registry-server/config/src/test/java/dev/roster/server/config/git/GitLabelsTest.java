@@ -14,6 +14,10 @@ import dev.roster.server.config.effective.EnvironmentQuery;
 import dev.roster.server.config.effective.Labels;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.AccessScope.Kind;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +29,7 @@ class GitLabelsTest extends GitFixture {
 
     private final ConfigEnvironments environments = new ConfigEnvironments(local.store,
             new EffectiveConfigs(local.store), new ConfigSecrets(vault),
-            new Labels(HERE, Map.of()), null);
+            new Labels(HERE, Map.of(), new RevisionCache(local.store, member.access, local.clock)), null);
 
     @Test
     void findsBranchesOfTheSameRepositoryAndFolderAndTheirCurrentCommits() {
@@ -80,6 +84,68 @@ class GitLabelsTest extends GitFixture {
         assertThat(open("").orElseThrow().environment().sources()).hasSize(1);
     }
 
+    @Test
+    void servesTagsAndOlderCommitsOnlyIfTheSourceAllowsThem() throws IOException {
+        String first = host.commit(Map.of("orders/application.yml", "a: '{secret}one'", "stock.yml", "a: b: c"));
+        String second = host.commit(Map.of("orders/application.yml", "a: two", "stock.yml", "a: 1"));
+        host.tag("release/1", first);
+        follow(Edits.REFUSE, Map.of("orders/application.yml", "a: three"));
+        assertThat(List.of("release/1", second)).allMatch(label -> open(label).isEmpty());
+
+        allowRevisions();
+
+        assertThat(Stream.of("release/1", second, "main").map(this::value)).containsExactly("one", "two", "three");
+        assertThat(open("release/1").orElseThrow().environment().version()).isEqualTo(first);
+        assertThat(List.of("v9", "no tag", "7".repeat(40))).allMatch(label -> open(label).isEmpty());
+        EnvironmentQuery query = new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of("release/1"));
+        for (String readable : List.of("stock", "orders")) {
+            assertThatThrownBy(
+                    () -> environments.open(Callers.reading(Kind.ITEMS, readable), query).orElseThrow().environment())
+                    .as("needs the item and its secrets").isInstanceOf(ForbiddenException.class);
+        }
+        assertThat(push(Map.of("orders/application.yml", "a: four"))).isNull();
+    }
+
+    @Test
+    void seesAMovedTagAndKeepsItWhileTheRepositoryIsDown() throws IOException {
+        host.tag("stable", follow(Edits.REFUSE, Map.of("orders.yml", "a: one")));
+        allowRevisions();
+        assertThat(value("stable")).isEqualTo("one");
+
+        host.tag("stable", host.commit(Map.of("orders.yml", "a: two")));
+        local.pass(PATIENCE);
+        assertThat(value("stable")).isEqualTo("two");
+
+        host.requirePassword("git", "changed");
+        local.pass(PATIENCE);
+        assertThat(value("stable")).isEqualTo("two");
+        assertThatThrownBy(() -> open("v2")).hasMessageContaining("unreachable");
+    }
+
+    @Test
+    void limitsTheFetchesThatClientsCause() {
+        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
+        allowRevisions();
+        for (int i = 0; i < RevisionCache.MAX_FETCHES_PER_MINUTE; i++) {
+            assertThat(open("no tag " + i)).isEmpty();
+        }
+
+        assertThatThrownBy(() -> open("v1")).hasMessageContaining("a minute");
+        local.pass(PATIENCE);
+        for (int i = 0; i < RevisionCache.MAX_FETCHES_PER_MINUTE; i++) {
+            assertThat(open("no tag " + i)).isEmpty();
+        }
+        assertThat(open(host.commit(Map.of("orders.yml", "a: 2")))).as("repeated wrong labels leave room").isPresent();
+    }
+
+    private void allowRevisions() {
+        set(new Settings(standing().source().location(), "", List.of(), PATIENCE, Edits.REFUSE, false, true), KEPT);
+    }
+
+    private String value(String label) {
+        return open(label).orElseThrow().environment().sources().getFirst().values().get("a").value().toString();
+    }
+
     private void followIn(String name, String branch, String folder) {
         NamespaceName namespace = new NamespaceName(name);
         member.sources.set(ADMIN, namespace, 0L,
@@ -90,6 +156,6 @@ class GitLabelsTest extends GitFixture {
     }
 
     private Optional<Reading> open(String label) {
-        return environments.open(ADMIN, new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of(label)));
+        return environments.open(WITH_SECRETS, new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of(label)));
     }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Archives as exporters, systems and people leave them: read as what they are, or refused with cause and cure. */
 class PeoplesArchivesTest extends ImportFixture {
     private static final Charset GBK = Charset.forName("GBK");
+    private static final String LFS_POINTER = "version https://git-lfs.github.com/spec/v1\noid sha256:07\nsize 9\n";
     private static final String COMMIT = "0123456789abcdef0123456789abcdef01234567";
 
     private static SourceOptions said(String field, Object value) {
@@ -192,11 +193,31 @@ class PeoplesArchivesTest extends ImportFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a//b", "../a", "{application}{profile}", "*a*", "{other}", "{label}",
-            "{profile}/{profile}", "(a+)+"})
+    @ValueSource(strings = {"", "../a", "a/../..", "{other}", "{label}", "{profile", "file:/a"})
     void refusesSearchPathsThatCannotBe(String paths) {
         assertThatThrownBy(() -> said("searchPaths", SearchPaths.of(paths)))
                 .isInstanceOf(InvalidArgumentException.class);
+    }
+
+    @Test
+    void keepsThePlainTextResourcesOfATree() {
+        ImportReport report = bring(
+                Zips.of(files("orders.properties", "a=1\na=2\n", "nginx.conf", "x", "orders/flags.json", "[]",
+                        "site.yml", "- hosts: all", "README.md", "x", "logo.png", "\0", "hint.conf",
+                        "the {secret} mark", "tls.pem", "-----BEGIN PRIVATE KEY-----", "data.csv", LFS_POINTER)),
+                said("searchPaths", SearchPaths.of("{application}")));
+
+        assertThat(state(SHOP)).containsOnlyKeys("orders", "nginx.conf", "orders.flags.json", "site");
+        assertThat(item(report, "orders.properties").takenFor()).contains("line 2", "duplicate key a");
+        assertThat(item(report, "data.csv").takenFor()).contains("LFS");
+    }
+
+    @Test
+    void importsNoLfsPointerAsADocument() {
+        ImportReport report = bring(Zips.of(files("orders.properties", LFS_POINTER)),
+                ImportOptions.DEFAULT.asPreview());
+
+        assertThat(item(report, "orders.properties").outcome()).isEqualTo(Outcome.MALFORMED);
     }
 
     @Test

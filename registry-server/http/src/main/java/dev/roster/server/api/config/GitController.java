@@ -74,7 +74,7 @@ final class GitController {
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody GitSourceRequest request) {
         NamespaceName where = new NamespaceName(namespace);
-        Settings settings = GitRecords.settings(request);
+        Settings settings = GitRecords.settings(request, sources.isAllOrNothing(caller, where));
         GitCredentials.Update secrets = new GitCredentials.Update(request.password(), request.privateKey(),
                 request.webhookSecret());
         return VersionTag.change(ifMatch,

@@ -9,6 +9,7 @@ import dev.roster.server.config.git.AppliedCommit;
 import dev.roster.server.config.git.Commit;
 import dev.roster.server.config.git.Fetch;
 import dev.roster.server.config.git.Fetch.Failure;
+import dev.roster.server.config.git.FileFilter;
 import dev.roster.server.config.git.FileWarning;
 import dev.roster.server.config.git.GitLocation;
 import dev.roster.server.config.git.GitSource;
@@ -29,17 +30,23 @@ final class GitRecords {
 
     private GitRecords() {}
 
-    static Settings settings(GitSourceRequest request) {
-        List<String> searchPaths = texts("searchPaths", request.searchPaths()).stream()
-                .flatMap(paths -> Stream.of(paths.split(",", -1)))
-                .map(String::strip).toList();
+    /** Reads settings; {@code allOrNothing} applies if the request leaves that out. */
+    static Settings settings(GitSourceRequest request, boolean allOrNothing) {
         GitLocation location = new GitLocation(Objects.requireNonNullElse(request.url(), ""),
                 Objects.requireNonNullElse(request.branch(), "main"),
-                Objects.requireNonNullElse(request.folder(), ""), searchPaths);
+                Objects.requireNonNullElse(request.folder(), ""), paths("searchPaths", request.searchPaths()),
+                new FileFilter(paths("include", request.include()), paths("exclude", request.exclude())));
         return new Settings(location, Objects.requireNonNullElse(request.username(), ""),
                 texts("hostKeys", request.hostKeys()),
                 Objects.requireNonNullElse(request.pollInterval(), POLL_INTERVAL),
-                request.edits() == GitStatus.Edits.COMMIT ? Edits.COMMIT : Edits.REFUSE);
+                request.edits() == GitStatus.Edits.COMMIT ? Edits.COMMIT : Edits.REFUSE,
+                Objects.requireNonNullElse(request.allOrNothing(), allOrNothing),
+                Objects.requireNonNullElse(request.tagsAndCommits(), false));
+    }
+
+    private static List<String> paths(String field, @Nullable List<String> given) {
+        return texts(field, given).stream().flatMap(paths -> Stream.of(paths.split(",", -1))).map(String::strip)
+                .filter(path -> !path.isEmpty()).toList();
     }
 
     private static List<String> texts(String field, @Nullable List<String> given) {
@@ -64,7 +71,8 @@ final class GitRecords {
                 status.files(),
                 remarks(applied.map(AppliedCommit::notes).orElse(List.of())), fetch.map(Fetch::at).orElse(null),
                 status.isPending(),
-                fetch.map(Fetch::failure).map(GitRecords::failure).orElse(null));
+                fetch.map(Fetch::failure).map(GitRecords::failure).orElse(null), location.filter().include(),
+                location.filter().exclude(), settings.allOrNothing(), settings.tagsAndCommits());
     }
 
     private static GitFailure failure(Failure failure) {

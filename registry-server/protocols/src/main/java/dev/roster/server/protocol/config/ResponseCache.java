@@ -146,7 +146,8 @@ public final class ResponseCache {
         Reading reading = environments.open(caller, request.query())
                 .orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.NOT_FOUND, "No such label: "
                         + request.label()
-                        + ". Let a namespace follow that branch, or name one in roster.protocol.config.labels")));
+                        + ". Let a namespace follow that branch, or name one in roster.protocol.config.labels."
+                        + " A tag or a full commit id needs tagsAndCommits in the Git source")));
         byte[] body = new AnswerWriter(request, reading).write();
         Answer answer = new Answer(body, reading.basis(), reading.served());
         kept.put(request, answer);

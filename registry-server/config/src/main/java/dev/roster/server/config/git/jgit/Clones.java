@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -73,6 +74,18 @@ public final class Clones implements Repositories {
         } catch (IOException e) {
             forget(namespace);
             throw FailedException.unreachable("The branch cannot be fetched: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Optional<Repositories.Branch> fetchRevision(NamespaceName namespace, Settings settings,
+            GitCredentials credentials, String label) {
+        try {
+            return FetchedBranch.fetchRevision(folder(namespace), new Remote(settings, credentials, rules, threads),
+                    label);
+        } catch (IOException e) {
+            forget(namespace);
+            throw FailedException.unreachable("The label cannot be fetched: " + e.getMessage(), e);
         }
     }
 

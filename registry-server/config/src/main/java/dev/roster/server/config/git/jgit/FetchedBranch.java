@@ -11,21 +11,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheEditor;
 import org.eclipse.jgit.dircache.DirCacheEntry;
+import org.eclipse.jgit.errors.IncorrectObjectTypeException;
 import org.eclipse.jgit.errors.LargeObjectException;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectIdRef;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.PersonIdent;
@@ -40,14 +42,14 @@ import org.eclipse.jgit.transport.RemoteRefUpdate;
 import org.eclipse.jgit.transport.TagOpt;
 import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.treewalk.TreeWalk;
+import org.jspecify.annotations.Nullable;
 
 /** The head of a branch in a clone. Nothing is checked out, so names in a repository never become local paths. */
 final class FetchedBranch implements Repositories.Branch {
     /** The ref that tells the next fetch what the clone already has. */
     private static final String FETCHED = "refs/heads/fetched";
-    /** Trees can share subtrees, so a few bytes can expand to millions of folders. */
-    private static final int MAX_ENTRIES = 100_000;
-    private static final int MAX_PATH_BYTES = 1024;
+    /** How Git and JGit reject the request for a commit that they do not have or do not serve. */
+    private static final Pattern UNKNOWN_COMMIT = Pattern.compile("not our ref|want \\w+ not valid");
 
     private final Repository clone;
     private final Remote remote;
@@ -79,20 +81,58 @@ final class FetchedBranch implements Repositories.Branch {
         }
     }
 
+    static Optional<Repositories.Branch> fetchRevision(Path directory, Remote remote, String label) throws IOException {
+        if (!Repository.isValidRefName(Constants.R_TAGS + label)) {
+            return Optional.empty();
+        }
+        Repository clone = BoundedClone.open(directory, remote.rules().maxBytes());
+        try {
+            Optional<ObjectId> id = remote.talk(clone, transport -> fetchLabel(clone, transport, label));
+            if (id.isPresent()) {
+                return Optional.of(new FetchedBranch(clone, remote, id.get()));
+            }
+        } catch (IOException e) {
+            if (!(e instanceof IncorrectObjectTypeException)
+                    && !UNKNOWN_COMMIT.matcher(String.valueOf(e.getMessage())).find()) {
+                clone.close();
+                throw e;
+            }
+        }
+        clone.close();
+        return Optional.empty();
+    }
+
+    private static Optional<ObjectId> fetchLabel(Repository clone, Transport transport, String label)
+            throws IOException {
+        String tag = Constants.R_TAGS + label;
+        try (FetchConnection connection = open(transport, tag)) {
+            return download(clone, connection,
+                    ObjectId.isId(label)
+                            ? new ObjectIdRef.Unpeeled(Ref.Storage.NETWORK, label, ObjectId.fromString(label))
+                            : connection.getRef(tag));
+        }
+    }
+
     private static ObjectId fetchTip(Repository clone, Transport transport, String name) throws IOException {
+        try (FetchConnection connection = open(transport, name)) {
+            return download(clone, connection, connection.getRef(name)).orElseThrow(
+                    () -> new IOException("the repository has no branch " + Repository.shortenRefName(name)));
+        }
+    }
+
+    private static FetchConnection open(Transport transport, String name) throws IOException {
         transport.setDepth(1);
         transport.setTagOpt(TagOpt.NO_TAGS);
-        try (FetchConnection connection = transport.openFetch(List.of(new RefSpec(name)))) {
-            Ref ref = connection.getRef(name);
-            ObjectId id = ref == null ? null : ref.getObjectId();
-            if (id == null) {
-                throw new IOException("the repository has no branch " + Repository.shortenRefName(name));
-            }
-            if (!clone.getObjectDatabase().has(id)) {
-                connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
-            }
-            return id;
+        return transport.openFetch(List.of(new RefSpec(name)));
+    }
+
+    private static Optional<ObjectId> download(Repository clone, FetchConnection connection, @Nullable Ref ref)
+            throws IOException {
+        ObjectId id = ref == null ? null : ref.getObjectId();
+        if (id != null && !clone.getObjectDatabase().has(id)) {
+            connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
         }
+        return Optional.ofNullable(id);
     }
 
     private static Commit describe(RevCommit commit) {
@@ -108,35 +148,11 @@ final class FetchedBranch implements Repositories.Branch {
     @Override
     public List<Entry> files(int limit) {
         try {
-            if (folder.isEmpty()) {
-                return files(tip.getTree(), limit);
-            }
-            try (TreeWalk top = TreeWalk.forPath(reader, folder, tip.getTree())) {
-                return top != null && top.isSubtree() ? files(top.getObjectId(0), limit) : List.of();
-            }
+            return new TreeListing(reader, tip.getTree(), remote.settings().location().filter().matcher(), limit)
+                    .below(folder);
         } catch (IOException | LargeObjectException e) {
             throw unreadable(e);
         }
-    }
-
-    private List<Entry> files(ObjectId tree, int limit) throws IOException {
-        List<Entry> files = new ArrayList<>();
-        try (TreeWalk walk = new TreeWalk(reader)) {
-            walk.addTree(tree);
-            for (int seen = 0; files.size() < limit && walk.next(); seen++) {
-                requireBounds(walk, seen);
-                if (walk.getNameString().startsWith(".")) {
-                    continue;
-                }
-                if (walk.isSubtree()) {
-                    walk.enterSubtree();
-                } else {
-                    files.add(new Entry(walk.getPathString(), walk.getObjectId(0).name(),
-                            (walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE));
-                }
-            }
-        }
-        return files;
     }
 
     @Override
@@ -214,18 +230,11 @@ final class FetchedBranch implements Repositories.Branch {
         try (TreeWalk walk = new TreeWalk(reader)) {
             walk.addTree(tip.getTree());
             for (int seen = 0; walk.next(); seen++) {
-                requireBounds(walk, seen);
+                TreeListing.requireBounds(walk.getPathLength(), seen);
                 if (walk.isSubtree()) {
                     walk.enterSubtree();
                 }
             }
-        }
-    }
-
-    private static void requireBounds(TreeWalk walk, int seen) throws IOException {
-        if (seen > MAX_ENTRIES || walk.getPathLength() > MAX_PATH_BYTES) {
-            throw new IOException("it has more than " + MAX_ENTRIES + " files and folders, or a path of more than "
-                    + MAX_PATH_BYTES + " bytes");
         }
     }
 
