@@ -6,15 +6,18 @@ import dev.roster.server.config.git.jgit.NoMachineSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.transport.PacketLineOut;
 import org.eclipse.jgit.transport.RefAdvertiser.PacketLineOutRefAdvertiser;
 import org.eclipse.jgit.transport.UploadPack;
+import org.eclipse.jgit.util.FileUtils;
 
 /** A Git repository in a folder, which others fetch on loopback by Git's smart HTTP. */
 final class ServedRepository implements AutoCloseable {
@@ -44,6 +47,23 @@ final class ServedRepository implements AutoCloseable {
         }
         git.add().addFilepattern(".").call();
         git.commit().setCommitter("test", "").setMessage("Change the configuration").call();
+    }
+
+    /** Commits the files and links of a folder, and nothing else, as a new branch with the tag {@code <branch>-tag}. */
+    void commitCopy(String branch, Path source) throws IOException, GitAPIException {
+        branch(branch);
+        try (Stream<Path> old = Files.list(folder); Stream<Path> paths = Files.walk(source)) {
+            for (Path path : old.filter(one -> !one.endsWith(".git")).toList()) {
+                FileUtils.delete(path.toFile(), FileUtils.RECURSIVE);
+            }
+            for (Path path : paths.skip(1).map(source::relativize).filter(one -> !one.toString().startsWith(".git"))
+                    .toList()) {
+                Files.copy(source.resolve(path), folder.resolve(path), LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+        git.add().setUpdate(true).addFilepattern(".").call();
+        commit(Map.of());
+        git.tag().setName(branch + "-tag").setAnnotated(false).call();
     }
 
     /** Makes a branch, which is the current one from now on. */
