@@ -38,12 +38,13 @@ final class SearchFolders {
         return Stream.concat(Stream.of(""), below).distinct().toList();
     }
 
+    /** Config server takes no question mark as a wildcard. */
     private static boolean hasWildcard(String path) {
-        return path.contains("*") || path.contains("?");
+        return path.contains("*") && !path.contains("?");
     }
 
     private static Stream<String> filled(String searchPath, EnvironmentQuery query, String label) {
-        String path = FileSearch.folder(searchPath);
+        String path = FileSearch.searchPath(searchPath);
         return query.profiles().stream().flatMap(profile -> query.applications().stream()
                 .map(application -> path.replace("{application}", application).replace("{profile}", profile)
                         .replace("{label}", label)));

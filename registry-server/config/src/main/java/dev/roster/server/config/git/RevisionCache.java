@@ -57,7 +57,18 @@ public final class RevisionCache implements GitRevisions {
 
     private record Label(NamespaceName namespace, GitLocation location, String name) {}
 
-    private record Cached(Optional<Snapshot> snapshot, long bytes, Instant at) {}
+    private record Cached(Optional<Snapshot> snapshot, long bytes, Instant at, @Nullable String failure) {
+        Cached(Optional<Snapshot> snapshot, long bytes, Instant at) {
+            this(snapshot, bytes, at, null);
+        }
+
+        Optional<Snapshot> result() {
+            if (failure != null) {
+                throw new GitUnavailableException(failure);
+            }
+            return snapshot;
+        }
+    }
 
     public RevisionCache(Store store, GitAccess access, InstantSource clock) {
         this.store = store;
@@ -75,21 +86,21 @@ public final class RevisionCache implements GitRevisions {
         Cached known = get(label);
         if (known != null
                 && !hasPassed(known.snapshot.isPresent() ? source.settings().pollInterval() : UNKNOWN_KEPT, known.at)) {
-            return known.snapshot;
+            return known.result();
         }
         if (known == null) {
             return access.inTurn(namespace, () -> {
                 Cached meanwhile = get(label);
-                return meanwhile == null ? fetch(label, source, MAX_FETCHES_PER_MINUTE) : meanwhile.snapshot;
+                return meanwhile == null ? fetch(label, source, MAX_FETCHES_PER_MINUTE) : meanwhile.result();
             });
         }
         // Renewed first, so that only this request waits for a repository that is down.
-        put(label, new Cached(known.snapshot, known.bytes, clock.instant()));
+        put(label, new Cached(known.snapshot, known.bytes, clock.instant(), known.failure));
         try {
             // Half of the limit is left to new labels, however many clients keep asking for wrong ones.
             return access.inTurn(namespace, () -> fetch(label, source, MAX_FETCHES_PER_MINUTE / 2));
         } catch (GitUnavailableException e) {
-            return known.snapshot;
+            return known.result();
         }
     }
 
@@ -104,10 +115,15 @@ public final class RevisionCache implements GitRevisions {
         } catch (FailedException e) {
             log.warn("Label {} of namespace {} cannot be read: {}", label.name, label.namespace, e.getMessage());
             // The reason of an unreachable repository may have its URL.
-            throw new GitUnavailableException("Label " + label.name + " cannot be read. "
-                    + (e.failure().cause() == Cause.REFUSED
-                            ? e.getMessage()
-                            : "The repository is unreachable; see the member's log"));
+            String reason = e.failure().cause() == Cause.REFUSED
+                    ? e.failure().reason()
+                    : "The fetch failed; see the member's log";
+            Cached failed = new Cached(Optional.empty(), ENTRY_BYTES, clock.instant(),
+                    "Label " + label.name + " cannot be read. " + reason);
+            if (get(label) == null) {
+                put(label, failed);
+            }
+            return failed.result();
         }
     }
 

@@ -105,10 +105,15 @@ public final class FileSearch {
         this.profiles = profiles;
     }
 
-    /** Normalizes a search path: no slash at either end, no {@code .}, and {@code ..} only if it leaves the root. */
+    /** Normalizes a path: no slash at either end, no {@code .}, and {@code ..} only if it leaves the root. */
     public static String folder(String searchPath) {
         String relative = searchPath.strip().replaceAll("/+", "/").replaceAll("^/|/$", "");
         return StringUtils.cleanPath(relative);
+    }
+
+    /** Normalizes a search path. In Config server, {@code teams/**} matches the folders below {@code teams} only. */
+    public static String searchPath(String written) {
+        return folder(written).replaceFirst("^([^*]+)/\\*\\*$", "$1/*/**");
     }
 
     /** Returns a predicate that matches folders against a wildcard search path. No leading or trailing slashes. */

@@ -4,6 +4,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,8 @@ final class FilesReader implements SourceReader {
                 resources.add(entry);
             }
         }
-        // Last, so that a resource never takes the name of a document.
+        // Last, so that a resource never takes the name of a document. Those at the top win, as in Config server.
+        resources.sort(Comparator.comparing(ArchiveEntry::folder));
         resources.forEach(entry -> addResource(entry, options, findings));
     }
 

@@ -25,7 +25,7 @@ public final class SearchPaths {
     /** Bounds the backtracking of one match. Real folders take a few hundred steps. */
     private static final int MAX_STEPS = 100_000;
     private static final Pattern TOKEN = Pattern
-            .compile("\\{(application|profile|label)}|\\*+|\\?|[^{}*?:\\\\\\p{Cntrl}]+");
+            .compile("\\{(application|profile|label)}|\\*+|[^{}*:\\\\\\p{Cntrl}]+");
 
     private final List<Folders> paths;
     private final boolean needLabel;
@@ -62,7 +62,7 @@ public final class SearchPaths {
     }
 
     private static Folders compile(String written) {
-        String path = FileSearch.folder(written);
+        String path = FileSearch.searchPath(written);
         if (written.isBlank() || (path + "/").startsWith("../")) {
             throw refused(written);
         }
@@ -90,7 +90,6 @@ public final class SearchPaths {
             pattern.append(switch (name.charAt(at)) {
                 case '{' -> groups.add(group) ? "(?<" + group + ">[^/]+)" : "\\k<" + group + ">";
                 case '*' -> "[^/]*?";
-                case '?' -> "[^/]";
                 default -> Pattern.quote(token.group());
             });
         }
@@ -99,7 +98,7 @@ public final class SearchPaths {
 
     private static InvalidArgumentException refused(String text) {
         return new InvalidArgumentException("searchPaths", text,
-                "comma-separated folders inside the repository, with {application}, {profile}, {label}, *, ** and ?,"
+                "comma-separated folders inside the repository, with {application}, {profile}, {label}, * and **,"
                         + " of at most " + MAX_CHARACTERS + " characters");
     }
 

@@ -119,7 +119,7 @@ class GitLabelsTest extends GitFixture {
         host.requirePassword("git", "changed");
         local.pass(PATIENCE);
         assertThat(value("stable")).isEqualTo("two");
-        assertThatThrownBy(() -> open("v2")).hasMessageContaining("unreachable");
+        assertThatThrownBy(() -> open("v2")).hasMessageContaining("fetch failed");
     }
 
     @Test

@@ -167,7 +167,8 @@ class TeamRepositoriesTest extends GitFixture {
             {application}-{profile}, orders-dev/orders-dev.yml, orders-dev
             {application}*, orders-config/orders.yml, orders
             {application}/{application}-{label}, orders/orders-main/application.yml, orders
-            *team?*, my team1/orders.yml, orders
+            teams/**, teams/red/orders.yml, orders
+            *team*, my team1/orders.yml, orders
             配置, 配置/orders.yml, orders
             config, config/orders.YML, orders
             """)
@@ -178,6 +179,16 @@ class TeamRepositoriesTest extends GitFixture {
 
         assertThat(items()).containsOnlyKeys(item);
         assertThat(values("orders", "dev")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"teams/**", "team?"})
+    void skipsTheFoldersThatConfigServerSkips(String searchPath) {
+        search(searchPath);
+        push(Map.of("teams/orders.yml", "a: 1"));
+
+        assertThat(items()).containsOnlyKeys("teams.orders.yml");
+        assertThat(values("orders", "dev")).isEmpty();
     }
 
     @Test
@@ -263,7 +274,8 @@ class TeamRepositoriesTest extends GitFixture {
 
     private Reading open(String applications, String profile) {
         return environments
-                .open(ADMIN, new EnvironmentQuery(List.of(applications.split(",")), List.of(profile), List.of("")))
+                .open(WITH_SECRETS,
+                        new EnvironmentQuery(List.of(applications.split(",")), List.of(profile), List.of("")))
                 .orElseThrow();
     }
 
