@@ -55,6 +55,8 @@ function goTo({ line, column }) {
 let timer = 0;
 /** @type {AbortController | null} */
 let request = null;
+/** @type {Promise<Document | string | undefined>} */
+let running = Promise.resolve(undefined);
 
 function stop() {
   clearTimeout(timer);
@@ -106,18 +108,30 @@ function loadProperties() {
 }
 
 /**
+ * Sends one check at a time, and none that became outdated while it waited. The server finishes a check even if its
+ * request is cancelled, so on a busy server they would pile up ahead of the user's publication.
+ *
+ * @param {AbortSignal} signal
+ */
+function send(signal) {
+  return running = running.then(() => (signal.aborted ? undefined : post(signal)));
+}
+
+/**
  * Returns the checked page, or the reason why there is none.
  *
  * @param {AbortSignal} signal
  */
-async function send(signal) {
+async function post(signal) {
   try {
     const response = await fetch(form.action, {
       method: 'POST', body: new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)])),
       headers: { 'Roster-Live-Check': 'true', Accept: 'text/html' }, redirect: 'manual',
-      signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
     });
-    const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+    const html = await response.text();
+    if (signal.aborted) return undefined;
+    const page = new DOMParser().parseFromString(html, 'text/html');
     if (response.status < 500 && page.querySelector('[data-editor]')) return page;
     return response.status === 401 ? form.dataset.ended : form.dataset.away;
   } catch {
