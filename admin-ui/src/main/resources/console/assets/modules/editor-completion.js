@@ -1,6 +1,6 @@
 // Completion of property names and values, and the description of a property under the pointer.
 import { autocompletion, hoverTooltip, indentUnit, pickedCompletion, startCompletion } from './codemirror.js';
-import { DOCUMENT_START, blockEnd, entryOf, lastLine, nameOf, placeAt, relaxed, unquoted } from './editor-outline.js';
+import { DOCUMENT_START, OPENS, blockEnd, entryOf, lastLine, nameOf, placeAt, relaxed, unquoted } from './editor-outline.js';
 import { describe, shortType } from './editor-properties.js';
 
 /** @import { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete' */
@@ -60,19 +60,21 @@ function values({ pos, explicit }, place, format, properties) {
   const before = place.line.text.slice(start, column);
   if (!property?.values || before.length > 500 || /[#$]/.test(before)) return null;
   if (property.map && relaxed(property.name) === relaxed(name)) return null;
-  const typed = /[^\s,["']*$/.exec(before)?.[0] ?? '';
+  const typed = /[^\s,[\]"']*$/.exec(before)?.[0] ?? '';
   const wanted = relaxed(typed);
   // Enter after a finished value starts a new line.
-  if (!explicit && (!typed || property.values.some(value => relaxed(value) === wanted))) return null;
-  const quotes = ['JSON', 'TOML'].includes(format) && !/["']$/.test(before.slice(0, before.length - typed.length));
+  if (!explicit && (!wanted || property.values.some(value => relaxed(value) === wanted))) return null;
+  const earlier = before.slice(0, before.length - typed.length);
+  // Quotes go only around a whole value or element, not into a string that has begun.
+  const whole = /^(?:\[[^"']*)?$/.test(earlier.replace(/"[^"]*"|'[^']*'/g, '_'));
   return {
     from: pos - typed.length,
-    to: pos + (/^[\w.-]*/.exec(place.line.text.slice(column))?.[0].length ?? 0),
+    to: pos + (/^[\w./+*-]*/.exec(place.line.text.slice(column))?.[0].length ?? 0),
     options: property.values.filter(value => relaxed(value).startsWith(wanted)).map(label => {
       const plain = /^(?:true|false|-?\d+(?:\.\d+)?)$/.test(label);
       // YAML would read off as false, and * as an alias.
-      const special = format === 'YAML' && /^(?:on|off|yes|no|null)$|^[^\w/]|: | #/i.test(label) && !/["']/.test(before);
-      return { label, apply: !plain && (quotes || special) ? JSON.stringify(label) : label };
+      const special = format === 'YAML' && /^(?:on|off|yes|no|null)$|^[^\w/]|: | #/i.test(label);
+      return { label, apply: whole && !plain && (special || ['JSON', 'TOML'].includes(format)) ? JSON.stringify(label) : label };
     }),
   };
 }
@@ -84,19 +86,22 @@ function values({ pos, explicit }, place, format, properties) {
  * @param {Properties} properties
  * @returns {CompletionResult | null}
  */
-function names({ pos, explicit }, place, format, properties) {
-  const from = place.line.from + place.column;
-  if (pos < from || pos > from + place.key.length) return null;
-  const typed = unquoted(place.key.slice(0, pos - from));
-  if (!typed && !explicit) return null;
-  const parent = place.parents.join('.');
+function names({ state, pos, explicit }, place, format, properties) {
+  const start = place.line.from + place.column;
+  if (pos < start || pos > start + place.key.length) return null;
+  const kept = indexedPrefix(place, pos);
+  const from = start + kept.length;
+  const typed = unquoted(state.sliceDoc(from, pos));
+  if ((!typed && !explicit) || typed.includes('[')) return null;
+  const parent = [...place.parents, kept.slice(0, -1)].filter(Boolean).join('.');
+  // A dotted key is no path in JSON, and the key of a YAML mapping must leave the rest of the name to its children.
+  const levels = format === 'JSON' ? 1 : format === 'YAML' && hasKeys(state.doc, place) ? place.key.split('.').length : Infinity;
   const depth = parent ? relaxed(parent).split('.').length : 0;
   /** @type {Map<string, Completion>} */
   const options = new Map();
   for (const candidate of properties.search(parent, typed)) {
     const below = candidate.segments.slice(depth);
-    // A dotted key is no path in JSON, so it is completed one level at a time.
-    const segments = format === 'JSON' ? below.slice(0, 1) : below;
+    const segments = below.slice(0, levels);
     const label = segments.join('.');
     const whole = segments.length === below.length;
     if (!label || options.has(label) || (!whole && !relaxed(label).includes(relaxed(typed)))) continue;
@@ -111,6 +116,23 @@ function names({ pos, explicit }, place, format, properties) {
 }
 
 /**
+ * Returns the key up to the last list index before the cursor, such as "routes[0].". Known names have no indexes.
+ *
+ * @param {Place} place
+ * @param {number} cursor
+ */
+const indexedPrefix = ({ key, line, column }, cursor) => /^\w.*\]\./.exec(key.slice(0, cursor - line.from - column))?.[0] ?? '';
+
+/**
+ * @param {Text} doc
+ * @param {Place} place
+ */
+function hasKeys(doc, { line, column, valueAt, value }) {
+  const next = valueAt >= 0 && OPENS.test(value) && firstEntry(doc, line.number + 1, doc.lines);
+  return !!next && next.column > column && next.valueAt >= 0 && !next.listed;
+}
+
+/**
  * @param {EditorView} view
  * @param {Completion} option
  * @param {string} format
@@ -119,14 +141,20 @@ function names({ pos, explicit }, place, format, properties) {
  */
 function insertName(view, option, format, segments, { open, property }) {
   const { state } = view;
-  const place = placeAt(state.doc, format, state.selection.main.head);
+  const cursor = state.selection.main.head;
+  const place = placeAt(state.doc, format, cursor);
   if (!place) return;
-  const from = place.line.from + place.column;
-  const to = from + place.key.length;
+  const start = place.line.from + place.column;
+  const from = start + indexedPrefix(place, cursor).length;
+  const written = /^["']/.test(place.key) ? '' : place.key.slice(from - start);
+  // What follows the name stays: the key of a map, or an index.
+  const mapKey = open ? written.split('.').slice(segments.length).map(segment => `.${segment}`).join('') : '';
+  const kept = /\[.*/.exec(written)?.[0] ?? mapKey;
+  const to = start + place.key.length - kept.length;
   const name = format === 'JSON' ? JSON.stringify(segments[0]) : segments.join('.');
-  const renames = place.valueAt >= 0 || place.value.trim() !== '';
-  const separator = format === 'JSON' ? ': ' : open ? '.' : format === 'TOML' ? ' = ' : '=';
-  const edit = format === 'YAML' && !renames
+  const renames = place.valueAt >= 0 || kept !== '' || !/^\s*(?:[#,]|$)/.test(place.value);
+  const separator = format === 'JSON' ? ': ' : open ? '.' : { YAML: ': ', TOML: ' = ' }[format] ?? '=';
+  const edit = format === 'YAML' && place.valueAt < 0 && !kept && from === start && !place.value.trim()
     ? nest(state, place, segments, open)
     : { changes: { from, to, insert: renames ? name : name + separator }, end: to };
   const changes = state.changes(edit.changes);
@@ -171,7 +199,7 @@ function nest(state, place, segments, open) {
     }
     [merged, rest, first] = [true, rest.slice(used), number + 1];
     last = entry.listed ? lastLine(doc, number, (_, indent) => indent > entry.column) : blockEnd(doc, 'YAML', other);
-    column = childColumn(doc, first, last) ?? column + unit;
+    column = firstEntry(doc, first, last)?.column ?? column + unit;
     if (rest.length === 0) break;
   }
   const lines = rest.map((segment, depth) => `${' '.repeat(column + depth * unit)}${segment}:`);
@@ -208,10 +236,10 @@ function siblings(doc, { line, column, listed }) {
  * @param {number} first
  * @param {number} last
  */
-function childColumn(doc, first, last) {
+function firstEntry(doc, first, last) {
   for (let number = first; number <= last; number++) {
     const entry = entryOf('YAML', doc.line(number).text);
-    if (entry?.key) return entry.column;
+    if (entry?.key) return entry;
   }
   return null;
 }

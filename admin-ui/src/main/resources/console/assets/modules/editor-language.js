@@ -3,7 +3,7 @@ import {
   HighlightStyle, StreamLanguage, Tag, closeBrackets, closeBracketsKeymap, foldService, indentService, indentUnit, keymap,
   syntaxHighlighting,
 } from './codemirror.js';
-import { OPENS, blockEnd, entryOf, lastLine } from './editor-outline.js';
+import { OPENS, TOML_TABLE, blockEnd, entryOf, lastLine } from './editor-outline.js';
 import { KINDS, startState, tokenize } from './syntax.js';
 
 /** @import { Extension, Text } from '@codemirror/state' */
@@ -12,7 +12,6 @@ import { KINDS, startState, tokenize } from './syntax.js';
 /** The names have a prefix because CodeMirror gives some of the plain ones a meaning of its own. */
 const TAGS = Object.fromEntries(KINDS.map(kind => [`syntax-${kind}`, Tag.define()]));
 const COLOURS = syntaxHighlighting(HighlightStyle.define(Object.entries(TAGS).map(([name, tag]) => ({ tag, class: name }))));
-const TOML_TABLE = /^\s*\[\[?[\w"'. -]+\]/;
 
 /** @type {Record<string, object | undefined>} */
 const COMMENTS = {

@@ -1,4 +1,5 @@
 // Finds the property at a position from its line and the indentation above it, so it also works on unfinished text.
+import { continues } from './syntax.js';
 
 /** @import { Line, Text } from '@codemirror/state' */
 
@@ -23,7 +24,7 @@ const MAX_KEY_LINE = 1000;
  * @type {Record<string, RegExp | undefined>}
  */
 const ENTRY = {
-  YAML: /^(\s*(?:- +)*)(?![\s#]|---|- )("[^"]*"|'[^']*'|(?:[^\s:]|:(?=\S))*)( *:(?:\s+|$))?/,
+  YAML: /^(\s*(?:- +)*)(?![\s#]|---|- )("[^"]*"|'[^']*'|\w[^:#]*?(?= *:(?:\s|$))|(?:[^\s:]|:(?=\S))*)( *:(?:\s+|$))?/,
   PROPERTIES: /^(\s*)(?![\s#!])((?:[^\s=:\\]|\\.)*)(\s*[=:]\s*|\s+)?/,
   TOML: /^(\s*)(?![\s#[])((?:[\w.-]|"[^"]*")*)(\s*=\s*)?/,
   JSON: /^(\s*)(?![\s{}[\]])("[^"]*"?|[\w-]*)(\s*:\s*)?/,
@@ -31,6 +32,7 @@ const ENTRY = {
 
 /** A value that is followed by nested lines: nothing but an anchor, a tag, a bracket or a comment. */
 export const OPENS = /^(?:[&!]\S*\s*)*[{[\s]*(?:#.*)?$/;
+export const TOML_TABLE = /^\s*\[\[?([\w"'. -]+)\]\]?\s*(?:#|$)/;
 export const DOCUMENT_START = /^---(?:\s|$)/;
 
 /**
@@ -84,15 +86,13 @@ export const nameOf = place => [...place.parents, unquoted(place.key)].join('.')
  * @returns {string[] | null}
  */
 function parentsOf(doc, format, number, column) {
-  if (format === 'PROPERTIES') return number > 1 && doc.line(number - 1).text.endsWith('\\') ? null : [];
+  if (format === 'PROPERTIES') return number > 1 && continues(doc.line(number - 1).text) ? null : [];
+  if (format === 'TOML') return tableOf(doc, number);
   const parents = [];
-  let limit = format === 'TOML' ? Infinity : column;
+  let limit = column;
   for (const lines = doc.iterRange(doc.line(number).from, 0); limit > 0 && !lines.next().done;) {
     const text = lines.value;
-    if (format === 'TOML') {
-      const table = /^\s*\[\[?([\w"'. -]+)\]/.exec(text);
-      if (table) return [unquoted(table[1].trim())];
-    } else if (!lines.lineBreak && text.search(/\S/) < limit) {
+    if (!lines.lineBreak && text.search(/\S/) < limit) {
       if (DOCUMENT_START.test(text)) break;
       const entry = entryOf(format, text);
       if (!entry || entry.valueAt < 0 || entry.column >= limit) {
@@ -107,6 +107,23 @@ function parentsOf(doc, format, number, column) {
     }
   }
   return parents;
+}
+
+/**
+ * Returns the TOML table that a line is in, or null within a multi-line string.
+ *
+ * @param {Text} doc
+ * @param {number} number
+ */
+function tableOf(doc, number) {
+  let table;
+  let quotes = 0;
+  for (const lines = doc.iterRange(doc.line(number).from, 0); !table && !lines.next().done;) {
+    table = TOML_TABLE.exec(lines.value);
+    quotes += lines.value.match(/"{3}|'{3}/g)?.length ?? 0;
+  }
+  if (quotes % 2 === 1) return null;
+  return table ? [unquoted(table[1].trim())] : [];
 }
 
 /**

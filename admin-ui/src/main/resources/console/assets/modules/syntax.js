@@ -9,7 +9,7 @@
  *
  * @typedef {object} State
  * @property {Rule | null} open the rule of a comment or string that has not ended
- * @property {number} block the column that the lines of a YAML block scalar exceed, or -1
+ * @property {number} block the column that the lines of a multi-line YAML string exceed, or -1
  * @property {boolean} continued whether a value of a properties file goes on
  */
 
@@ -24,7 +24,7 @@ export const KINDS = ['key', 'string', 'literal', 'comment', 'meta'];
 
 /** The rest of a longer line has no colours, which bounds the time that the patterns take. */
 const MAX_LINE = 2000;
-const LITERAL = /^(?:[-+]?\.?\d[\d_.]*(?:e[-+]?\d+)?|0x[\da-f_]+|true|false|null|~)\s*$/i;
+const LITERAL = /^(?:[-+]?(?:\d[\d_]*(?:\.[\d_]*)?|\.\d+)(?:e[-+]?\d+)?|0x[\da-f_]+|true|false|yes|no|on|off|null|~)\s*$/i;
 const PLACEHOLDER = /\$\{[^}]*\}|\{\/?(?:secret|cipher)\}/g;
 
 /** @type {Rule} */
@@ -34,14 +34,16 @@ const QUOTED = [/"(?:[^"\\]|\\.)*"?|'(?:[^']|'')*'?/y, 'string'];
 /** @type {Rule} */
 const BLOCK_SCALAR = [/[|>][-+\d]*(?=\s*$|\s+#)/y, 'meta'];
 /** @type {Rule} */
+const OPEN_QUOTE = [/(?:"(?:[^"\\]|\\.)*\\?|'(?:[^']|'')*)$/y, 'string'];
+/** @type {Rule} */
 const FLOW_START = [/[[{]/y, null];
 /** @type {Rule[]} */
 const YAML = [
   SPACE, [/(?<!\S)#.*/y, 'comment'], [/^(?:---|\.\.\.)(?!\S)/y, 'meta'], [/[-?:](?!\S)/y, null], FLOW_START, [/[\]},]/y, null],
-  [/[&*!][^\s,\]}]*/y, 'meta'], BLOCK_SCALAR, [/(?:"(?:[^"\\]|\\.)*"|'[^']*')(?=\s*:)/y, 'key'], QUOTED,
+  [/[&*!][^\s,\]}]*/y, 'meta'], BLOCK_SCALAR, [/(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')(?=\s*:)/y, 'key'], OPEN_QUOTE, QUOTED,
 ];
 /** @type {Rule[]} */
-const YAML_FLOW = [...YAML, [/[^,\]}:]+(?=:(?!\S))/y, 'key'], [/[^,\]}]+/y, 'scalar']];
+const YAML_FLOW = [...YAML, [/[^,\]}:#]+(?=:(?!\S))/y, 'key'], [/(?:(?!\s#)[^,\]}])+/y, 'scalar']];
 
 /** @type {Record<string, Rule[] | undefined>} */
 const RULES = {
@@ -79,7 +81,7 @@ export function tokenize(format, line, state) {
   const text = line.slice(0, MAX_LINE);
   const indent = text.search(/\S/);
   const continued = state.continued;
-  state.continued = format === 'PROPERTIES' && (continued || !/^\s*[#!]/.test(text)) && endsWithEscape(line);
+  state.continued = format === 'PROPERTIES' && continues(line, continued);
   if (continued || (state.block >= 0 && (indent < 0 || indent > state.block))) {
     add(tokens, text, 0, text.length, 'string');
     return tokens;
@@ -100,14 +102,20 @@ export function tokenize(format, line, state) {
     add(tokens, text, at, end, rule?.[1] ?? null);
     at = end;
     if (rule === FLOW_START) rules = YAML_FLOW;
-    if (rule === BLOCK_SCALAR) state.block = tokens.findLast(token => token.kind === 'key')?.from ?? indent;
+    if (rule === BLOCK_SCALAR || rule === OPEN_QUOTE) state.block = tokens.findLast(token => token.kind === 'key')?.from ?? indent;
     if (format === 'PROPERTIES' && rule?.[1] === null) rules = [[/.+/y, 'scalar']];
   }
   return tokens;
 }
 
-/** @param {string} line */
-function endsWithEscape(line) {
+/**
+ * Whether a line of a properties file goes on in the next one.
+ *
+ * @param {string} line
+ * @param {boolean} continued whether it continues a line itself, and so is no comment
+ */
+export function continues(line, continued = false) {
+  if (!continued && /^\s*[#!]/.test(line)) return false;
   let count = 0;
   while (line[line.length - 1 - count] === '\\') count++;
   return count % 2 === 1;
