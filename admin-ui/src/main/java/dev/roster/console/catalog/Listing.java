@@ -3,6 +3,7 @@ package dev.roster.console.catalog;
 import dev.roster.api.config.ConfigItem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ record Listing(List<Line> lines, int first, int total, boolean complete) {
     static final int MAX_LINES = 2000;
 
     private static final int MAX_LINE_CHARS = 10_000;
+    private static final Pattern MASK = Pattern.compile(Catalog.MASK, Pattern.LITERAL);
 
     /** Larger documents get neither notes nor a comparison by property: parsing them would take most of a second. */
     private static final int MAX_PARSED_CHARS = 64 * 1024;
@@ -31,9 +33,9 @@ record Listing(List<Line> lines, int first, int total, boolean complete) {
             return LineNotes.OVERRIDDEN_STYLE.equals(style);
         }
 
-        /** What is not struck out: of an overridden line only the indentation. */
-        public String plain() {
-            return text.substring(0, text.length() - struck().length());
+        /** What is not struck out: of an overridden line only the indentation. Every second part is a masked secret. */
+        public String[] plain() {
+            return MASK.splitWithDelimiters(text.substring(0, text.length() - struck().length()), 0);
         }
 
         public String struck() {

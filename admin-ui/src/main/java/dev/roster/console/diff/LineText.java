@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /** Turns the text of a line into what a page may show, and marks what differs within a pair of lines. */
 final class LineText {
-    /** An encrypted value. It is shown as one chip, so emphasis must not divide it. */
-    static final Pattern SECRET = Pattern.compile("\\{cipher}rs1\\.[\\w-]{16,}+");
+    /** An encrypted or masked value. It is shown as one chip, so emphasis must not divide it. */
+    static final Pattern SECRET = Pattern.compile("\\{cipher}(?:rs1\\.[\\w-]{16,}+|\\*{3})");
 
     /** Emphasis helps only when enough stays the same: at least one character in this many. */
     private static final int MIN_COMMON_SHARE = 3;
