@@ -43,7 +43,7 @@ public final class ErrorKinds {
             kind("found undefined alias|found an anchor that|unexpected character found",
                     "invalid anchor or alias: quote a value that starts with * or &"),
             kind("could not determine a constructor|Global tag is not allowed|found undefined tag handle"
-                    + "|found a value that is not what its tag|found .*, which is no truth value",
+                    + "|found a value that does not match its tag|found .*, which is not a boolean",
                     "invalid tag: quote a value that starts with !"),
             kind("expected chomping|expected a comment or a line break|expected indentation indicator",
                     "invalid block scalar: quote a value that starts with | or >"),

@@ -18,7 +18,6 @@ final class PropertiesCheck {
 
     private static final String NO_SEPARATOR = " does not end a document for Spring Boot: a comment is next to it, or a blank in"
             + " front";
-    private static final int MAX_HINTS = 20;
 
     /** The suffix of keys whose values are lists. */
     private static final String LIST = "[]";
@@ -73,7 +72,8 @@ final class PropertiesCheck {
         try {
             return new Reading(content, false, (document, offset, key, value, start, end) -> {}).document().ignored
                     .stream()
-                    .limit(MAX_HINTS).map(offset -> DocumentError.at(content, offset, "this line" + NO_SEPARATOR,
+                    .limit(DocumentFormat.MAX_HINTS)
+                    .map(offset -> DocumentError.at(content, offset, "this line" + NO_SEPARATOR,
                             "an empty line in front of it, and behind it a property before the next comment"))
                     .toList();
         } catch (FlawFoundException e) {

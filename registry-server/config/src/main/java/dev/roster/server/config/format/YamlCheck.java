@@ -48,10 +48,10 @@ final class YamlCheck {
 
     /** Returns the colons that look like the end of a key but are not. */
     static List<DocumentError> oddColons(String content) {
-        return ODD_COLON.matcher(content).results()
+        return ODD_COLON.matcher(content).results().limit(DocumentFormat.MAX_HINTS)
                 .map(colon -> DocumentError.at(content, colon.start(1),
-                        "this colon ends no key: it is a wide one, or no ordinary blank follows",
-                        "an ordinary colon and an ordinary blank after a key"))
+                        "this colon does not end a key: it is full-width, or a non-ASCII space follows",
+                        "an ASCII colon and space after a key"))
                 .toList();
     }
 
@@ -188,7 +188,7 @@ final class YamlCheck {
                         bound(size, sequence);
                         if (otherKeys.containsKey(element)) {
                             throw new ShapeException(otherKeys.get(element),
-                                    "found a key below a list that is no text, without quotes: no Spring Boot application"
+                                    "found a key below a list that needs quotes to be a string: no Spring Boot application"
                                             + " starts with it");
                         }
                     }
@@ -215,7 +215,7 @@ final class YamlCheck {
         /** The parser would silently yield null for a word that is tagged as boolean but is not one. */
         private static void checkTruth(ScalarNode scalar) {
             if (Tag.BOOL.equals(scalar.getTag()) && !TRUTH.contains(scalar.getValue().toLowerCase(Locale.ROOT))) {
-                throw new ShapeException(scalar, "found " + scalar.getValue() + ", which is no truth value");
+                throw new ShapeException(scalar, "found " + scalar.getValue() + ", which is not a boolean");
             }
         }
 
@@ -223,7 +223,7 @@ final class YamlCheck {
             if (scalar.getValue().length() > DocumentFormat.MAX_NUMBER_CHARACTERS
                     && (Tag.INT.equals(scalar.getTag()) || Tag.FLOAT.equals(scalar.getTag()))) {
                 throw new ShapeException(scalar, "found a number of " + scalar.getValue().length()
-                        + " characters; quotes make a text of it");
+                        + " characters; quote it to make it a string");
             }
         }
 
@@ -293,7 +293,7 @@ final class YamlCheck {
                 throw e;
             } catch (RuntimeException e) {
                 // The parser leaks conversion exceptions: class casts, indexes, number formats.
-                throw new ShapeException(node, "found a value that is not what its tag says");
+                throw new ShapeException(node, "found a value that does not match its tag");
             }
         }
 

@@ -157,6 +157,11 @@ class SpringStartTest {
                 .extracting(flaw -> flaw.line() + ":" + flaw.column()).containsExactly("3:7", "4:7", "6:4");
     }
 
+    @Test
+    void limitsTheHintsAtColons() {
+        assertThat(LintWarnings.of(DocumentFormat.YAML, "a: |\n" + "  name\uff1ax\n".repeat(1000))).hasSize(20);
+    }
+
     private static void assertFlaw(String content, int line, int column, String problem) {
         assertThat(SpringStart.firstFlaw(DocumentFormat.YAML, content)).hasValueSatisfying(flaw -> {
             assertThat(flaw.line()).as(flaw.toString()).isEqualTo(line);
