@@ -139,14 +139,18 @@ final class CallContext<T> {
     }
 
     private void admit(Caller caller) {
-        ProtocolClients.Client noted = gate.noteClient(caller.name(), peer.address());
-        client = noted;
+        // A handshake comes before the credentials, so it would list each client a second time, as anonymous.
+        if (!operation.isHandshake()) {
+            client = gate.noteClient(caller.name(), peer.address());
+        }
         Admission admitted = parts.admission().admit(gate.describe(operation, caller, scope));
         admission = admitted;
         if (operation.isLasting()) {
             parts.lasting().add(this, caller);
-            noted.streamOpened();
-            streaming = true;
+            if (client != null) {
+                client.streamOpened();
+                streaming = true;
+            }
         }
         if (operation.isBlocking()) {
             gate.onOwnThread(() -> step(() -> serve(admitted, caller)));

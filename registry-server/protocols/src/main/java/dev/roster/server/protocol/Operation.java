@@ -47,6 +47,11 @@ public record Operation(String name, Trace trace, String action, Role role, bool
         return new Operation(name, trace, action, role, isLasting, true, isBlocking);
     }
 
+    /** Returns whether it only opens, keeps or closes a connection: no other write is open to every client. */
+    boolean isHandshake() {
+        return isOpen && trace == Trace.UNAUDITED;
+    }
+
     /** Runs the work on its own thread, where it may block. */
     public Operation blocking() {
         return new Operation(name, trace, action, role, isLasting, isOpen, true);
