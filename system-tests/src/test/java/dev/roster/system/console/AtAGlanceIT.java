@@ -147,6 +147,7 @@ class AtAGlanceIT {
         assertThat(console.row("etcd", "port " + etcdPorts.getFirst(), "no TLS")).isVisible();
         assertThat(console.row("etcd", "admin", "m1")).isVisible();
         assertThat(console.row("ZooKeeper", "admin", "m1").locator("td").nth(4)).hasText("1");
+        assertThat(console.row("Anonymous")).hasCount(0);
 
         console.page().locator(".me summary").click();
         console.press("中文");
@@ -165,7 +166,7 @@ class AtAGlanceIT {
 
     private void callZooKeeper(int member) throws Exception {
         ZooKeeper znodes = keep(new ZooKeeper("127.0.0.1:" + zooKeeperPorts.get(member), 40_000, _ -> {}));
-        znodes.addAuthInfo("digest", ("admin:" + cluster.adminPassword()).getBytes(UTF_8));
+        znodes.addAuthInfo("roster", ("admin:" + cluster.adminPassword()).getBytes(UTF_8));
         assertThat(znodes.exists("/nothing", true)).isNull();
     }
 

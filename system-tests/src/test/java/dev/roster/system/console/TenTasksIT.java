@@ -72,7 +72,8 @@ class TenTasksIT {
     }
 
     private void sayWhatIsWrong(ConsoleBrowser console) {
-        Map.of("orders", "3 of 12 instances are down", "search-sync", "protected", "billing-export",
+        Map.of("orders", "3 of 12 instances are down", "search-sync", "protection threshold is reached",
+                "billing-export",
                 "changes too often",
                 "cart-cache", "91 % full", "mail-relay", "lost its last instance", "catalog", "must be at most 200",
                 "Higher limits", "not published")
