@@ -7,6 +7,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,12 @@ public final class ConsoleBrowser implements AutoCloseable {
         field("User name").fill(user);
         field("Password").fill(password);
         press("Sign in");
+    }
+
+    /** Takes effect with the next page. */
+    void chooseLanguage(String tag) {
+        page.context().addCookies(
+                List.of(new Cookie("ROSTER_LANGUAGE", tag).setUrl(URI.create(page.url()).resolve("/").toString())));
     }
 
     /** Publishes a first or a next version in the namespace {@code default}, and ends on the item's page. */

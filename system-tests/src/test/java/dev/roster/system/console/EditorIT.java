@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.client.ApiCall;
@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,9 +40,12 @@ class EditorIT {
               {"name": "server.shutdown", "type": "java.lang.String"},
               {"name": "server.ssl.enabled", "type": "java.lang.Boolean"},
               {"name": "server.max-header", "type": "java.lang.Integer", "deprecation": {"replacement": "server.port"}},
+              {"name": "web.include", "type": "java.util.Set<java.lang.String>"},
+              {"name": "web.routes.uri", "type": "java.lang.String"},
               {"name": "logging.level", "type": "java.util.Map<java.lang.String,java.lang.String>"}],
              "hints": [
               {"name": "server.shutdown", "values": [{"value": "graceful"}, {"value": "immediate"}]},
+              {"name": "web.include", "values": [{"value": "*"}, {"value": "health"}, {"value": "on"}]},
               {"name": "logging.level.keys", "values": [{"value": "root"}]},
               {"name": "logging.level.values", "values": [{"value": "debug"}, {"value": "off"}]}]}""";
 
@@ -114,6 +120,14 @@ class EditorIT {
             PROPERTIES | a=1¶^                               | SERVER.SH | 2 | a=1¶server.shutdown=graceful
             TOML       | [server]¶^                          | shut    | 2 | [server]¶shutdown = "graceful"
             JSON       | {¶  "server": {¶    ^¶  }¶}         | shut    | 2 | {¶  "server": {¶    "shutdown": "graceful"¶  }¶}
+            YAML       | ^x:¶  port: 8                       | serv    | 1 | server1:¶  port: 8
+            YAML       | server:¶  ^ # why                   | por     | 1 | server:¶  port: 1 # why
+            YAML       | web.include: ["health", ^]          | o       | 1 | web.include: ["health", "on"1]
+            YAML       | web.include: health,^               | o       | 1 | web.include: health,on1
+            JSON       | {¶  "web.include": "on,^"¶}         | he      | 1 | {¶  "web.include": "on,health1"¶}
+            PROPERTIES | web.routes[0].^                     | ur      | 1 | web.routes[0].uri=1
+            PROPERTIES | logging.^.com.shop=off              | lev     | 1 | logging.level1.com.shop=off
+            PROPERTIES | a=C:\\\\¶^                          | port    | 1 | a=C:\\\\¶server.port=1
             """)
     void completesNamesAndValues(ConfigFormat format, String before, String typed, int choices, String after) {
         openWithMetadata(ConfigFormat.YAML, "server:\n  port: 1\n");
@@ -128,6 +142,49 @@ class EditorIT {
         }
 
         assertText(after);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            YAML       ; web.include: ["health"^         ; ]
+            YAML       ; server:¶  a: 1¶my note: |¶  ^   ; port
+            PROPERTIES ; web.include[0^                  ; ]
+            TOML       ; note = '''¶^                    ; port
+            """)
+    void offersNothingThatEnterWouldPutInPlaceOfCorrectText(ConfigFormat format, String before, String typed) {
+        openWithMetadata(ConfigFormat.YAML, "server:\n  port: 1\n");
+        start(format, before);
+
+        // The check follows a pause, by which a list would be open.
+        page.waitForResponse("**/editor", () -> page.keyboard().type(typed));
+
+        assertThat(page.locator(".cm-tooltip-autocomplete").count()).isZero();
+    }
+
+    @Test
+    void sendsOneCheckAtATimeAndThenOnlyTheNewestText() {
+        publish(ConfigFormat.YAML, "a: 1");
+        List<Route> checks = new ArrayList<>();
+        page.route("**/editor", checks::add);
+        try {
+            console.open("/console/ns/default/editor?item=" + item);
+            page.waitForCondition(() -> !checks.isEmpty());
+            for (String text : List.of("a: second", "a: third")) {
+                console.write(text);
+                // The text is saved after the same pause that starts a check.
+                page.waitForFunction("text => JSON.stringify(sessionStorage).includes(text)", text);
+            }
+            assertThat(checks).hasSize(1);
+
+            checks.getFirst().resume();
+            page.waitForCondition(() -> checks.size() > 1);
+            checks.get(1).resume();
+
+            assertThat(page.locator("#difference")).containsText("a: third");
+            assertThat(checks).hasSize(2);
+        } finally {
+            page.unrouteAll();
+        }
     }
 
     @Test
@@ -189,6 +246,7 @@ class EditorIT {
         assertText(stored.replace("a.rs1=rs1", "a.b=b"));
         assertThat(page.locator("#difference .cipher")).isVisible();
         console.click(page.locator("#go-PUBLISH"));
+        assertThat(page.locator(".lines .cipher")).hasText("{cipher}***");
         assertThat(stored()).isEqualTo(stored.replace("a.rs1=rs1", "a.b=b"));
     }
 
@@ -216,6 +274,25 @@ class EditorIT {
     }
 
     @Test
+    void publishesAMegabyteAndPrintsWhatThatCostsTheServer() {
+        String text = IntStream.range(0, 10_000).mapToObj(i -> "setting" + i + ": " + "value ".repeat(14) + i + "\n")
+                .collect(Collectors.joining());
+        open(ConfigFormat.YAML, "a: 1");
+        ProcessHandle server = ProcessHandle.of(roster.process().pid()).orElseThrow();
+        LongSupplier cpuMillis = () -> server.info().totalCpuDuration().orElseThrow().toMillis();
+        long opened = cpuMillis.getAsLong();
+
+        console.write(text);
+        assertThat(page.locator("#go-PUBLISH")).isVisible();
+        long checked = cpuMillis.getAsLong();
+        console.click(page.locator("#go-PUBLISH"));
+
+        System.out.printf("CPU time for %,d bytes: check %d ms, publication and the next page %d ms%n", text.length(),
+                checked - opened, cpuMillis.getAsLong() - checked);
+        assertThat(stored()).isEqualTo(text);
+    }
+
+    @Test
     void sendsNoTextThatIsTooLarge() {
         open(ConfigFormat.TEXT, "a");
         console.write("0123456789abcde\n".repeat(65_537));
@@ -230,6 +307,8 @@ class EditorIT {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             YAML       ; a: b#c # d¶e: |¶  f: 1¶g: [1, h]  ; a e g ; `b#c   f: 1 h` ; 1    ; # d
+            YAML       ; a: off¶b: 1.2.3¶c: [d # e¶  ]     ; a b c ; 1.2.3 d      ; off  ; # e
+            YAML       ; a: "b¶  c: \\" # d"¶e: 1          ; a e   ; `"b   c: \\" # d"` ; 1 ; ``
             PROPERTIES ; ! a¶b.c = 1¶d=e\\¶f=g             ; b.c d ; e\\ f=g      ; 1    ; ! a
             JSON       ; {"a": "b:", "c": true}            ; "a" "c" ; "b:"       ; true ; ``
             TOML       ; a = '''b¶# c'''¶d = 1 # e         ; a d   ; '''b # c'''  ; 1    ; # e
@@ -273,7 +352,7 @@ class EditorIT {
         assertThat(page.locator(".cm-tooltip-autocomplete")).isVisible();
         look("completion");
 
-        chooseLanguage("zh");
+        console.chooseLanguage("zh");
         try {
             page.reload();
             page.locator("[data-draft-restore]").click();
@@ -284,12 +363,8 @@ class EditorIT {
             assertThat(console.button("全部替换")).isVisible();
             look("panels-zh");
         } finally {
-            chooseLanguage("en");
+            console.chooseLanguage("en");
         }
-    }
-
-    private static void chooseLanguage(String tag) {
-        page.context().addCookies(List.of(new Cookie("ROSTER_LANGUAGE", tag).setUrl(roster.address().toString())));
     }
 
     private static void look(String name) {

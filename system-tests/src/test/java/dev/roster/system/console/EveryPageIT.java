@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /**
  * Every page, full and empty, passes the rules of axe, has all its texts, and needs no sideways scrolling at 390 pixels.
  *
- * <p>With {@code -Droster.screenshots} it looks at 1440, 1280 and 390 pixels, light and dark, and keeps pictures in
+ * <p>With {@code -Droster.screenshots} it checks four views that pair every width, theme and language, and keeps pictures in
  * {@code target/screenshots}. {@code -Droster.pages=REGEX} chooses pages by the names of their tests.
  */
 @ResourceLock(CompanyConsole.LOCK)
@@ -36,10 +37,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class EveryPageIT {
     private static final boolean SCREENSHOTS = System.getProperty("roster.screenshots") != null;
     private static final Pattern CHOSEN = Pattern.compile(System.getProperty("roster.pages", ""));
-    private static final List<Integer> WIDTHS = SCREENSHOTS ? List.of(1440, 1280, 390) : List.of(390);
-    private static final List<ColorScheme> THEMES = SCREENSHOTS
-            ? List.of(ColorScheme.LIGHT, ColorScheme.DARK)
-            : List.of(ColorScheme.LIGHT);
+    private static final List<View> ENGLISH = SCREENSHOTS
+            ? List.of(new View(1440, ColorScheme.LIGHT), new View(390, ColorScheme.DARK))
+            : List.of(new View(390, ColorScheme.LIGHT));
+    private static final List<View> CHINESE = List.of(new View(1440, ColorScheme.DARK),
+            new View(390, ColorScheme.LIGHT));
     private static final String AXE = AxeBuilder.getAxeScript();
     static final String FIND_FLAWS = """
             async () => {
@@ -62,6 +64,8 @@ class EveryPageIT {
 
     private final ConsoleBrowser console = company.visit("orders-lead", "/console/account", true);
     private final Page page = console.page();
+
+    private record View(int width, ColorScheme theme) {}
 
     @TestFactory
     Stream<DynamicTest> ofAnEmptyNamespace() {
@@ -123,27 +127,31 @@ class EveryPageIT {
             page.getByRole(AriaRole.LISTBOX).waitFor();
         }), look("drain", () -> {
             console.open(PRODUCTION + "/services/orders?show=attention");
-            console.field("Select all 3").check();
-            console.press("Drain…");
+            page.locator("thead input[type=checkbox]").check();
+            console.click(page.locator("main button").getByText(Pattern.compile("Drain…|排空…")));
         }), look("editor-review", () -> edit(PRODUCTION, "retries: 3", "retries: 2")),
                 look("editor-broken", () -> edit(STAGING, "retries: 2", "retries: [2")),
                 look("editor-steps", () -> {
                     edit(STAGING, "retries: 2", "retries: 1");
-                    page.getByLabel("Gray (canary) release").check();
-                    console.press("Choose the steps…");
+                    page.locator("#way-GRAY").check();
+                    console.click(page.locator("#go-GRAY"));
                 }), look("promotion-preview", () -> {
                     console.open(STAGING + "/compare?application=orders&to=production");
                     console.click(page.locator("button[name=all]"));
-                    assertThat(console.button("Request review")).isVisible();
+                    assertThat(page.locator(".diff").first()).isVisible();
                 }), look("import-preview", () -> {
                     console.open(STAGING + "/imports");
                     page.locator("#archive").setInputFiles(new FilePayload("production.zip", "application/zip",
                             company.api().download("/config-export")));
                     console.click(page.locator("form:has(#archive) button"));
                     assertThat(console.row("payments-eu")).isVisible();
+                    assertThat(page.locator("#entries a[href^='#difference-']")).hasCount(2);
                 }), look("not-found", () -> console.open(PRODUCTION + "/services/ordrs")),
+                look("no-such-page", () -> assertThat(console.open("/console/nowhere").status()).isEqualTo(404)),
+                look("no-such-item", () -> console.open(PRODUCTION + "/configs/ordrs")),
                 look("sign-in", () -> {
-                    page.context().clearCookies();
+                    page.context().clearCookies(
+                            new BrowserContext.ClearCookiesOptions().setName(Pattern.compile("^(?!ROSTER_LANGUAGE)")));
                     console.open("/console");
                 })).flatMap(Optional::stream);
     }
@@ -156,7 +164,7 @@ class EveryPageIT {
 
     private Stream<DynamicTest> pages(String below, List<String> paths) {
         return paths.stream().map(below::concat)
-                .map(path -> look(path.replaceFirst("/console/(ns/)?", "").replaceAll("\\W+", "-"),
+                .map(path -> look(path.replaceFirst("/(console/(ns/)?)?", "").replaceAll("\\W+", "-"),
                         () -> assertThat(console.open(path.replace("LONG", Company.LONG_NAME)).status()).as(path)
                                 .isEqualTo(200)))
                 .flatMap(Optional::stream);
@@ -164,28 +172,34 @@ class EveryPageIT {
 
     private Optional<DynamicTest> look(String name, Runnable wayThere) {
         return Optional.of(dynamicTest(name, () -> {
+            console.chooseLanguage("en");
             wayThere.run();
-            assertThat(flaws(name)).as(name).isEmpty();
+            List<String> flaws = flaws(name + "-en", ENGLISH);
+            if (SCREENSHOTS) {
+                console.chooseLanguage("zh");
+                wayThere.run();
+                assertThat(page.locator("html")).hasAttribute("lang", "zh");
+                flaws.addAll(flaws(name + "-zh", CHINESE));
+            }
+            assertThat(flaws).isEmpty();
         })).filter(test -> CHOSEN.matcher(name).find());
     }
 
-    private List<String> flaws(String name) {
+    private List<String> flaws(String name, List<View> views) {
         // A hidden page is not refreshed, so nothing is replaced while axe looks at it.
         page.evaluate("void Object.defineProperty(document, 'hidden', { value: true })");
         page.evaluate(AXE);
         List<String> flaws = new ArrayList<>();
-        for (ColorScheme theme : THEMES) {
+        for (View view : views) {
             // Without motion, no colour is caught halfway between the themes.
             page.emulateMedia(
-                    new Page.EmulateMediaOptions().setColorScheme(theme).setReducedMotion(ReducedMotion.REDUCE));
-            for (int width : WIDTHS) {
-                String view = width + "-" + theme.name().toLowerCase(Locale.ROOT);
-                page.setViewportSize(width, 860);
-                if (SCREENSHOTS) {
-                    console.screenshot(name + "-" + view);
-                }
-                ((List<?>) page.evaluate(FIND_FLAWS)).forEach(flaw -> flaws.add(view + ": " + flaw));
+                    new Page.EmulateMediaOptions().setColorScheme(view.theme()).setReducedMotion(ReducedMotion.REDUCE));
+            page.setViewportSize(view.width(), 860);
+            String shown = name + "-" + view.width() + "-" + view.theme().name().toLowerCase(Locale.ROOT);
+            if (SCREENSHOTS) {
+                console.screenshot(shown);
             }
+            ((List<?>) page.evaluate(FIND_FLAWS)).forEach(flaw -> flaws.add(shown + ": " + flaw));
         }
         return flaws;
     }

@@ -2,6 +2,7 @@ package dev.roster.system.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.roster.system.console.CompanyConsole.PRODUCTION;
+import static dev.roster.system.console.CompanyConsole.STAGING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -51,6 +52,32 @@ class KeyboardIT {
     }
 
     @Test
+    void changesAValueInTheTableAndReachesPublishingThroughTheEditor() {
+        console.open(STAGING + "/configs/load-test/properties");
+
+        tabTo(console.button("Edit spring.data.redis.host"));
+        keys("Enter");
+        awaitFocus(page.locator("#value"));
+        page.keyboard().type("redis-9\n");
+        awaitFocus(console.button("Edit spring.data.redis.host"));
+        keys("Control+Enter");
+
+        assertThat(console.code()).containsText("host: redis-9");
+        tabTo(console.button("Publish 1 changed line"));
+    }
+
+    @Test
+    void selectsAPropertyAndPreviewsItsPromotion() {
+        console.open(STAGING + "/compare?application=orders&to=production");
+
+        tabTo(console.row("logging.level.root").getByRole(AriaRole.CHECKBOX));
+        keys("Space", "Enter");
+
+        assertThat(page.locator(".diff ins")).hasText("root: info");
+        tabTo(console.button("Request review"));
+    }
+
+    @Test
     void filtersAListAndTakesNoShortcutsWhileOneTypes() {
         console.open(PRODUCTION + "/services");
 
@@ -94,6 +121,12 @@ class KeyboardIT {
         for (String key : keys) {
             page.keyboard().press(key);
         }
+    }
+
+    /** Also waits for the scripts of the page that has the target. */
+    private void awaitFocus(Locator target) {
+        assertThat(target).isFocused();
+        page.waitForLoadState();
     }
 
     private void tabTo(Locator target) {
