@@ -88,7 +88,7 @@ final class PropertiesCheck {
         try {
             new Reading(content, false, (document, offset, key, value, start, end) -> {
                 Integer before = previous.put(document + " " + key, offset);
-                if (before != null && found.size() < MAX_HINTS) {
+                if (before != null && found.size() < DocumentFormat.MAX_HINTS) {
                     found.add(DocumentError.at(content, offset, "duplicate key" + (named ? " " + key : "")
                             + ", which overrides line " + DocumentError.at(content, before, "", "").line(),
                             "each key once"));
